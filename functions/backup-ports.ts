@@ -10,18 +10,21 @@ export interface SnapshotView {
   readonly engine: string;
   readonly engineVersion: string;
   readonly nodeType?: string;
-  /** How much data the cache held, if AWS bills it by that. */
+  /** The amount of data in the cache, if AWS bills by it. */
   readonly storedBytes?: number;
   readonly settings?: ClusterSettings;
-  /** The node of which it was made. Absent with cluster mode. */
+  /** The node that the snapshot was taken from. Absent in cluster mode. */
   readonly node?: string;
   readonly shards: readonly {
-    /** The time of the data. Later writes are not in the snapshot. Absent while the snapshot is being made. */
+    /**
+     * The point in time that the snapshot captures. Later writes are not included. Absent while the snapshot is being
+     * created.
+     */
     readonly dataFrom?: string;
-    /** The hash slots of the shard, with cluster mode. */
+    /** The shard's hash slots, in cluster mode. */
     readonly slots?: string;
   }[];
-  /** `shards` has one entry for the whole cache. So nothing says how many files an export writes. */
+  /** `shards` has a single entry for the whole cache, so the number of files in an export is unknown. */
   readonly hidesShards?: true;
 }
 
@@ -30,7 +33,7 @@ export interface ObjectView {
   readonly key: string;
   readonly bytes: number;
   readonly etag: string;
-  /** When it was written. A copy in another Region has the time of its original. */
+  /** The time at which the file was written. A replica in another Region keeps the original's time. */
   readonly writtenAt: string;
 }
 
@@ -40,76 +43,76 @@ export interface ClusterView {
   readonly kind?: Kind;
   readonly status: string;
   readonly nodeType?: string;
-  /** The nodes that are replicas now. With cluster mode, ElastiCache names no roles. */
+  /** The nodes that are currently replicas. In cluster mode, ElastiCache does not report roles. */
   readonly replicas?: readonly string[];
-  /** The backup from which it was made, according to its description. */
+  /** The backup that the cluster was created from, according to its description. */
   readonly backup?: string;
-  /** The name of the execution that made it as a test, according to its description. */
+  /** The name of the execution that created the cluster as a test, according to its description. */
   readonly testedBy?: string;
-  /** The Global Datastore of which it is a member. */
+  /** The Global Datastore that the cluster belongs to. */
   readonly globalReplicationGroupId?: string;
   readonly settings?: ClusterSettings;
 }
 
-/** ElastiCache's snapshots in this Region. */
+/** ElastiCache snapshots in this Region. */
 export interface Snapshots {
   readonly read: (name: string) => Promise<SnapshotView | undefined>;
   /**
-   * Starts a backup of a cluster, by default from a replica if there is one. To start the same name again counts as
-   * success. While the cluster is busy nothing starts, and the caller has to ask again.
+   * Starts a snapshot of a cluster, by default from a replica if there is one. Starting the same name again counts as
+   * success. While the cluster is busy, nothing starts and the caller must retry.
    */
   readonly take: (name: string, replicationGroupId: string, role?: 'primary' | 'replica') => Promise<void>;
   /**
-   * Starts to write the files of a backup to a bucket in this Region. If the files exist already, that counts as
+   * Starts exporting a snapshot's files to a bucket in this Region. If the files already exist, the call counts as
    * success.
    */
   readonly export: (name: string, bucket: string) => Promise<void>;
   readonly remove: (name: string) => Promise<void>;
 }
 
-/** Clusters that are made from backups. */
+/** Clusters that are created from backups. */
 export interface Clusters {
-  /** Also reads a cluster that has no endpoints yet. The default Region is this one. */
+  /** Also works for a cluster that has no endpoints yet. `region` defaults to this Region. */
   readonly read: (replicationGroupId: string, region?: Region) => Promise<ClusterView | undefined>;
-  /** The engine that a cluster runs. Rejects if there is no such cluster. */
+  /** Reads a cluster's engine. Rejects if the cluster does not exist. */
   readonly engine: (replicationGroupId: string, region: Region) => Promise<Engine>;
-  /** All tags of a cluster in this Region. Rejects unless the cluster is `available`. */
+  /** Reads all tags of a cluster in this Region. Rejects unless the cluster is `available`. */
   readonly tags: (replicationGroupId: string) => Promise<Tags>;
-  /** Starts to create a cluster. Rejects with `ClusterRefused` if ElastiCache refuses the order. */
+  /** Starts creating a cluster. Rejects with `ClusterRefused` if ElastiCache rejects the request. */
   readonly create: (order: ClusterOrder, authToken: string | undefined) => Promise<void>;
-  /** Starts to delete a cluster, without a final snapshot. IAM allows that only for the cluster of a test. */
+  /** Starts deleting a cluster, without a final snapshot. IAM only allows this for test clusters. */
   readonly remove: (replicationGroupId: string) => Promise<void>;
 }
 
-/** The resources of this Region that a restored cluster needs. Undefined means that there is no such resource. */
+/** The resources that a restored cluster needs in this Region. Undefined means that the resource does not exist. */
 export interface Prerequisites {
   readonly subnetGroup: (name: string) => Promise<{ readonly vpc: string; readonly zones: number } | undefined>;
   readonly subnet: (id: string) => Promise<{ readonly vpc: string; readonly zone?: string } | undefined>;
   readonly isSecurityGroupIn: (id: string, vpc: string) => Promise<boolean>;
-  /** `users` has the names with which the users log in. */
+  /** `users` lists the user names that are used for authentication. */
   readonly userGroup: (
     id: string,
   ) => Promise<{ readonly status: string; readonly users: readonly string[] } | undefined>;
-  /** The versions of an engine that this Region offers, each with the family of its parameter groups. */
+  /** The engine versions that this Region offers, each with its parameter group family. */
   readonly versions: (engine: string) => Promise<readonly { readonly version: string; readonly family: string }[]>;
   readonly familyOf: (parameterGroup: string) => Promise<string | undefined>;
   /** The state of a KMS key, such as `Enabled`. */
   readonly keyState: (arn: string) => Promise<string | undefined>;
-  /** Whether a Lambda function exists, with the alias or version in its ARN. The function is not called. */
+  /** Whether a Lambda function exists, including the alias or version in its ARN. The function is not invoked. */
   readonly hasFunction: (arn: string) => Promise<boolean>;
 }
 
-/** S3. The default Region is this one. */
+/** S3. `region` defaults to this Region. */
 export interface Objects {
-  /** All objects with this prefix, in the order of their keys. */
+  /** Lists all objects with this prefix, sorted by key. */
   readonly list: (bucket: string, prefix: string, region?: Region) => Promise<readonly ObjectView[]>;
-  /** Undefined for a file that is too large to be one of ours. It counts like one that cannot be parsed. */
+  /** Returns undefined for a file that is too large to be ours. Such a file is treated as unparsable. */
   readonly read: (bucket: string, key: string, region?: Region) => Promise<string | undefined>;
   readonly write: (bucket: string, key: string, text: string) => Promise<void>;
   readonly remove: (bucket: string, key: string) => Promise<void>;
 }
 
-/** An execution of `restore` that creates a cluster or moves clients. A dry run or a test is none. */
+/** A `restore` execution that creates a cluster or moves clients. Dry runs and tests are excluded. */
 export interface RestoreExecution {
   readonly cache: string;
   readonly region: Region;
@@ -119,19 +122,19 @@ export interface RestoreExecution {
   readonly stoppedAt?: string;
 }
 
-/** The state machine `restore` of any Region. */
+/** The `restore` state machine in any Region. */
 export interface Restores {
-  /** The executions that run, or those that somebody has stopped in the last minutes. */
+  /** Lists the executions that are running, or that were stopped in the last few minutes. */
   readonly list: (region: Region, status: 'RUNNING' | 'ABORTED') => Promise<CallResult<readonly RestoreExecution[]>>;
 }
 
 /** The user's own functions. */
 export interface Hooks {
-  /** Waits up to 14 minutes for the answer. Rejects with `WarmUpFailed` if the function failed. */
+  /** Waits up to 14 minutes for the response. Rejects with `WarmUpFailed` if the function fails. */
   readonly call: (functionArn: string, payload: Readonly<Record<string, unknown>>) => Promise<unknown>;
 }
 
-/** What the steps of `backup` and `restore` need, in addition to the ports of a failover. */
+/** The ports that the `backup` and `restore` steps need, in addition to the failover ports. */
 export interface BackupPorts extends Ports {
   readonly clusters: Clusters;
   readonly hooks: Hooks;
@@ -141,7 +144,7 @@ export interface BackupPorts extends Ports {
   readonly snapshots: Snapshots;
 }
 
-/** The ports of `WatchCaches`. */
+/** The ports that `WatchCaches` needs. */
 export type WatchPorts = Pick<
   BackupPorts,
   | 'clock'

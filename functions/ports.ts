@@ -38,45 +38,48 @@ export interface Clock {
   readonly sleep: (ms: number) => Promise<void>;
 }
 
-/** ElastiCache. Reads go to the API of the named Region. The only change, `promote`, goes to this Region's API. */
+/** ElastiCache. Reads go to the API in the given Region. The only write, `promote`, goes to this Region's API. */
 export interface Topology {
   readonly readGroup: (region: Region, globalReplicationGroupId: string) => Promise<CallResult<GroupView>>;
   readonly readMember: (region: Region, replicationGroupId: string) => Promise<CallResult<MemberView>>;
   /**
-   * Asks this Region's ElastiCache API to make this Region's member the primary. One attempt, with a timeout of 20 s.
-   * The API has no idempotency token. So unless ElastiCache refused the call, an error leaves the outcome unknown, and
-   * the outcome must be read.
+   * Calls this Region's ElastiCache API to make the local member the primary. One attempt, with a 20 s timeout. The API
+   * has no idempotency token, so unless ElastiCache rejected the call, an error leaves the outcome unknown and the
+   * outcome must be read back.
    */
   readonly promote: (target: { globalReplicationGroupId: string; replicationGroupId: string }) => Promise<void>;
 }
 
-/** What a cluster demands of its clients and replicas. Only readiness reads it. Each call rejects if it is refused. */
+/**
+ * The requirements that a cluster places on its clients and replicas. Only the readiness checks read them. Each call
+ * rejects if AWS rejects it.
+ */
 export interface ClusterSettings {
-  /** A member's cluster. Undefined if its Region does not answer. */
+  /** Reads a member's cluster. Undefined if its Region does not respond. */
   readonly memberOf: (region: Region, replicationGroupId: string) => Promise<MemberView | undefined>;
-  /** The parameter group of a node in this Region. */
+  /** Reads the parameter group of a node in this Region. */
   readonly parametersOf: (node: string) => Promise<ParameterGroup>;
-  /** The names of the users in a user group. */
+  /** Lists the names of the users in a user group. */
   readonly usersOf: (region: Region, userGroup: string) => Promise<readonly string[]>;
 }
 
 /** The last resort after a failed promotion. Only `SeparateRegion` uses this port. */
 export interface Separation {
   /**
-   * Asks this Region's ElastiCache API to remove this Region's member from its Global Datastore. This cannot be undone.
-   * One attempt, with a timeout of 20 s. Unless ElastiCache refused the call, an error leaves the outcome unknown, and
-   * the outcome must be read.
+   * Calls this Region's ElastiCache API to remove the local member from its Global Datastore. This cannot be undone.
+   * One attempt, with a 20 s timeout. Unless ElastiCache rejected the call, an error leaves the outcome unknown and the
+   * outcome must be read back.
    */
   readonly separate: (member: { globalReplicationGroupId: string; replicationGroupId: string }) => Promise<void>;
 }
 
 /** CloudWatch. */
 export interface Monitoring {
-  /** Reads those of the named alarms that exist in that Region, composite alarms included. */
+  /** Reads the named alarms in a Region, including composite alarms. Alarms that do not exist are omitted. */
   readonly readAlarms: (region: Region, names: readonly string[]) => Promise<CallResult<readonly AlarmView[]>>;
   /**
-   * The newest GlobalDatastoreReplicationLag of the given nodes in this Region, in seconds; the highest if they differ.
-   * Undefined if no datapoint is younger than 3 min.
+   * Reads the latest GlobalDatastoreReplicationLag of the given nodes in this Region, in seconds. If the nodes differ,
+   * the highest value is returned. Undefined if there is no datapoint from the last 3 min.
    */
   readonly readReplicationLag: (nodes: readonly string[]) => Promise<CallResult<number | undefined>>;
 }
@@ -84,7 +87,8 @@ export interface Monitoring {
 export type Dimensions = Readonly<Record<string, string>>;
 
 /**
- * Publishes metrics with exactly the given dimensions. They are for people and alarms: no failover decision reads them.
+ * Publishes metrics with exactly the given dimensions. They are for operators and alarms: failover decisions never read
+ * them.
  */
 export interface Meter {
   readonly count: (name: string, dimensions: Dimensions) => void;
@@ -94,59 +98,64 @@ export interface Meter {
 /** Step Functions in this Region. */
 export interface Executions {
   /**
-   * Starts an execution. If the name was used before, the result is `already-started`, whatever became of that
-   * execution.
+   * Starts an execution. If the name has been used before, the result is `already-started`, regardless of that
+   * execution's outcome.
    */
   readonly start: (name: string, input: string) => Promise<'started' | 'already-started'>;
   /**
-   * `at` is when the execution stopped. `gone`: Step Functions does not know the execution, or has deleted it. That
-   * does not prove that the execution has ended.
+   * `at` is the time at which the execution stopped. `gone` means that Step Functions has no record of the execution,
+   * or has deleted it. That does not prove that the execution has ended.
    */
   readonly status: (arn: string) => Promise<{ state: 'running' | 'gone' } | { state: 'ended'; at: Date }>;
 }
 
-/** The runs that wait for people. */
+/** The runs that are waiting for approval. */
 export interface Questions {
-  /** The state of a run as it asked, and the task token for the answer. Undefined if the run does not wait for one. */
+  /**
+   * Reads a run's state at the time of its approval request, and the task token for the answer. Undefined if the run is
+   * not waiting for approval.
+   */
   readonly read: (arn: string) => Promise<{ readonly state: unknown; readonly token: string } | undefined>;
-  /** Rejects if the token has had an answer, or has expired. */
+  /** Rejects if the token has already been used or has expired. */
   readonly answer: (token: string, answer: TaskAnswer) => Promise<void>;
 }
 
-/** Used only by game days: forces alarms of this Region, and starts the failover workflow in any member Region. */
+/** Only used by game days, to force alarms in this Region and to start the failover workflow in any member Region. */
 export interface Rehearsal {
   /** Sets the state of an alarm. CloudWatch corrects the state at the alarm's next evaluation. */
   readonly forceAlarm: (name: string, state: 'ALARM' | 'OK', reason: string) => Promise<void>;
-  /** The sum of one counted metric since an instant. CloudWatch needs some minutes until it includes a new count. */
+  /** Returns the sum of a count metric since a given time. New counts take a few minutes to appear in CloudWatch. */
   readonly countSince: (name: string, dimensions: Dimensions, since: Date) => Promise<number>;
-  /** Starts an execution and returns its ARN. If the name was used before, no second execution starts. */
+  /** Starts an execution and returns its ARN. If the name has been used before, a second execution is not started. */
   readonly start: (region: Region, name: string, input: string) => Promise<string>;
-  /** The output of an execution that has ended; a failed execution has none. Undefined while the execution runs. */
+  /** Returns the output of a finished execution, or undefined while it is running. A failed execution has no output. */
   readonly endOf: (arn: string) => Promise<{ readonly output: string | undefined } | undefined>;
 }
 
-/** Parameter Store. Reads can go to any Region. Writes go to this Region only. */
+/** Parameter Store. Reads can go to any Region, but writes only go to this Region. */
 export interface Parameters {
   /** The value is undefined if the parameter does not exist. */
   readonly read: (region: Region, name: string) => Promise<CallResult<Parameter | undefined>>;
-  /** The operators' two parameters of a datastore. Their names depend on the deployment. */
+  /** Read the two datastore parameters that operators write. Their names depend on the deployment. */
   readonly readSwitch: (region: Region, datastore: string) => Promise<CallResult<Parameter | undefined>>;
   readonly readAcknowledgement: (region: Region, datastore: string) => Promise<CallResult<Parameter | undefined>>;
   /** Writes the parameter and returns its new version. */
   readonly write: (name: string, value: string) => Promise<number>;
 }
 
-/** Route 53. Its control plane runs in a single Region, which is us-east-1 in the partition `aws`. */
+/** Route 53. Its control plane runs in a single Region, which is us-east-1 in the `aws` partition. */
 export interface Records {
   /**
-   * Every record set with that name, of any type. Aliases, and types other than CNAME and TXT, have no values and are
-   * `routed`.
+   * Reads every record set with this name, of any type. Aliases and types other than CNAME and TXT have no values and
+   * are marked as `routed`.
    */
   readonly read: (zone: string, name: string) => Promise<readonly RecordSet[]>;
-  /** The names of records that Route 53 protects from changes: the first page of its list, starting at `from`. */
+  /**
+   * Lists the names of the DNS records that Route 53 protects from changes. Returns the first page, starting at `from`.
+   */
   readonly protected: (zone: string, from: string) => Promise<readonly string[]>;
   /**
-   * Applies one atomic batch and returns the change's id. Route 53 refuses the whole batch if a record set in `remove`
+   * Applies one atomic batch and returns the change id. Route 53 rejects the whole batch if a record set in `remove`
    * differs from the existing one.
    */
   readonly change: (
@@ -155,9 +164,9 @@ export interface Records {
   ) => Promise<string>;
 }
 
-/** The flags of `dns.takeover`, in this Region's S3. Each is named after its datastore. */
+/** The `dns.takeover` flags in this Region's S3 bucket. Each is named after its datastore. */
 export interface Flags {
-  /** When the flag was last written. Undefined if it is not raised. One attempt. */
+  /** Returns the time at which the flag was last written, or undefined if it is not raised. One attempt. */
   readonly read: (flag: string) => Promise<Date | undefined>;
   readonly raise: (flag: string) => Promise<void>;
   readonly remove: (flag: string) => Promise<void>;
@@ -165,154 +174,168 @@ export interface Flags {
 
 /** Calls to the other Lambda functions. */
 export interface Functions {
-  /** Invokes `TouchCache` in this Region, or in the Region `there`. */
+  /** Invokes `TouchCache` in this Region or, if given, in the Region `there`. */
   readonly touch: (datastore: DatastoreName, request: TouchRequest, there?: Region) => Promise<TouchAnswer>;
   readonly witness: (request: WitnessRequest) => Promise<WitnessAnswer>;
-  /** Invokes `FenceCache` in a Region: pauses writes to the cache there, or searches for a fence's mark. */
+  /** Invokes `FenceCache` in a Region, to pause writes to the cache there or to look for a fence's marker. */
   readonly fence: (region: Region, request: FenceRequest) => Promise<FenceAnswer>;
-  /** Invokes this Region's `FenceCache` with nothing to do. Does not wait for the result. */
+  /** Warms up this Region's `FenceCache`. Does not wait for the result. */
   readonly warmFence: (datastore: DatastoreName) => Promise<void>;
-  /** Starts `Reconcile` in a Region now instead of at its next scheduled minute. Does not wait for the result. */
+  /** Starts `Reconcile` in a Region immediately instead of at its next scheduled time. Does not wait for the result. */
   readonly nudge: (region: Region, input?: Nudge) => Promise<void>;
   /**
-   * Identifies the configuration and the code that another Region's `Reconcile` was deployed with. Undefined if that
-   * version does not report it.
+   * Identifies the configuration and code that another Region's `Reconcile` was deployed with. Undefined if its version
+   * does not report this.
    */
   readonly deploymentIn: (region: Region) => Promise<string | undefined>;
-  /** Whether another Region was deployed with `announcePrimary` for this datastore. No earlier version was. */
+  /**
+   * Whether another Region was deployed with `announcePrimary` for this datastore. Always false for earlier versions.
+   */
   readonly isAnnouncingIn: (region: Region, datastore: DatastoreName) => Promise<boolean>;
-  /** Whether another Region takes the epoch of a move from the clock. */
+  /** Whether another Region derives the epoch of a cutover from the clock. */
   readonly isDatingIn: (region: Region) => Promise<boolean>;
-  /** What another Region's `Reconcile` last found in the way of a failover. Empty if that version does not report it. */
+  /**
+   * Returns the failover blockers that another Region's `Reconcile` last found. Empty if its version does not report
+   * them.
+   */
   readonly obstaclesIn: (region: Region, datastore: DatastoreName) => Promise<readonly Obstacle[]>;
-  /** Why another Region cannot take over, by its own `Reconcile`. Undefined if it can, or if that version does not report it. */
+  /**
+   * Returns the reason why another Region cannot take over, according to its `Reconcile`. Undefined if it can, or if
+   * its version does not report this.
+   */
   readonly inabilityIn: (region: Region, datastore: DatastoreName) => Promise<string | undefined>;
-  /** The last pause by a game day that another Region holds. Undefined if that version does not report it. */
+  /**
+   * Returns the latest game day pause that another Region has recorded. Undefined if its version does not report this.
+   */
   readonly pauseIn: (region: Region, datastore: DatastoreName) => Promise<GameDayPause | undefined>;
   /**
-   * This Region's unreserved Lambda concurrency: how many functions without a reservation can run at once in the
-   * account. Undefined if Lambda does not report it.
+   * Returns this Region's unreserved Lambda concurrency, which is the account's limit for functions without reserved
+   * concurrency. Undefined if Lambda does not report it.
    */
   readonly concurrency: () => Promise<number | undefined>;
 }
 
 /**
- * The credentials of the caches. The configuration selects none, a secret of this Region, or an IAM token that is
- * computed locally.
+ * The credentials for the caches. The configuration selects no authentication, a secret in this Region, or an IAM token
+ * that is computed locally.
  */
 export interface Secrets {
   /**
-   * An IAM token is signed for the datastore's cache in `region`, or for another `cluster` there. A secret is always
-   * read in this Region.
+   * An IAM token is signed for the datastore's cache in `region`, or for a different `cluster` in that Region. A secret
+   * is always read in this Region.
    */
   readonly credentials: (
     datastore: DatastoreName,
     region: Region,
     cluster?: string,
   ) => Promise<Credentials | undefined>;
-  /** What `credentials` last read from the secret, while that is recent. Only the periodic checks have this. */
+  /**
+   * Returns the cached result of the last `credentials` call for a secret, while it is recent. Only available to the
+   * periodic checks.
+   */
   readonly kept?: (datastore: DatastoreName) => Credentials | undefined;
 }
 
-/** Sends pages to people, through SNS. */
+/** Sends pages to operators through SNS. */
 export interface Pager {
   /**
-   * Sends a page to every topic. Rejects unless a topic took it that reaches the people who need it. Returns `NotPaged`
-   * if the pager's topic refused a page that should wake people.
+   * Sends a page to every topic. Rejects unless it was accepted by a topic that reaches the operators who need it.
+   * Returns `NotPaged` if the pager topic rejected a page that should open an incident.
    */
   readonly page: (page: Page) => Promise<'NotPaged' | undefined>;
-  /** Sends only the pager its part of a page that people need not read. */
+  /** Sends only the pager's part of a page that operators do not need to read. */
   readonly resolve: (page: Page) => Promise<void>;
-  /** Sends a page like `page`, and says what became of it in each topic. */
+  /** Sends a page like `page`, and returns the result for each topic. */
   readonly test: (page: Page) => Promise<readonly { channel: Channel; failure: string | undefined }[]>;
 }
 
-/** Who receives the pages. */
+/** The subscribers who receive the pages. */
 export interface Subscribers {
-  /** How many subscriptions of this Region's topics are confirmed, or of one of them. */
+  /** Counts the confirmed subscriptions to all of this Region's topics, or to one topic. */
   readonly count: (only?: Channel) => Promise<number>;
 }
 
-/** This Region's queue in SQS, whose messages invoke `Probe`. */
+/** This Region's SQS queue, whose messages invoke `Probe`. */
 export interface Queue {
-  /** Sends up to ten messages. Each arrives at least once, after its delay. Rejects if any was refused. */
+  /** Sends up to ten messages. Each is delivered at least once, after its delay. Rejects if any message is rejected. */
   readonly send: (messages: readonly { readonly body: string; readonly delaySeconds: number }[]) => Promise<void>;
 }
 
-/** Sends events to other systems, through EventBridge's default bus. */
+/** Sends events to other systems through the default EventBridge bus. */
 export interface Bus {
   readonly emit: (event: { type: string; detail: Readonly<Record<string, unknown>> }) => Promise<void>;
 }
 
 /**
- * This Region's journal. Every read is strongly consistent. If a change resolves to `false`, its condition did not hold
- * and nothing was written.
+ * This Region's journal. Every read is strongly consistent. If an update resolves to `false`, its condition failed and
+ * nothing was written.
  */
 export interface Journal {
   readonly readIncident: (datastore: DatastoreName) => Promise<Incident>;
   /**
-   * Takes a free claim, renews the owner's own claim, or takes over the claim `from` if nobody has changed it since.
+   * Takes a free claim, renews the owner's claim, or takes over the claim `from` if it has not changed since it was
+   * read.
    */
   readonly claim: (
     datastore: DatastoreName,
     change: { readonly claim: Claim; readonly from: Claim | undefined },
   ) => Promise<boolean>;
-  /** Marks the owner's claim as yielding or not. A yielding claim gives way to a run that would promote. */
+  /** Sets whether the owner's claim is yielding. A yielding claim gives way to a run that would promote. */
   readonly setYielding: (datastore: DatastoreName, owner: string, yielding: boolean) => Promise<boolean>;
-  /** Notes on the owner's claim that the outage is over about which the owner asks people. */
+  /** Records on the owner's claim that its approval request is obsolete, because the outage has ended. */
   readonly noteMoot: (datastore: DatastoreName, owner: string, at: string) => Promise<boolean>;
   readonly release: (datastore: DatastoreName, owner: string) => Promise<boolean>;
   /**
-   * Accepts the intent's epoch and stores the intent, in one conditional write. `intent.owner` must hold the claim, and
-   * the epoch must be higher than every epoch that this journal knows. If there is an `approval`, exactly that request
-   * must still be open, and this write uses it up.
+   * Accepts the intent's epoch and stores the intent in one conditional write. `intent.owner` must hold the claim, and
+   * the epoch must be higher than every epoch in this journal. If `approval` is given, that exact request must still be
+   * open, and this write consumes it.
    */
   readonly accept: (datastore: DatastoreName, intent: Intent, approval?: ApprovalRequest) => Promise<boolean>;
-  /**
-   * Stores a request for approval in place of any earlier one, and marks the claim of the request's owner as yielding.
-   */
+  /** Stores an approval request, replacing any earlier one, and marks its owner's claim as yielding. */
   readonly ask: (datastore: DatastoreName, request: ApprovalRequest) => Promise<boolean>;
-  /** Lets the request of `owner` expire at that time, unless it has expired before. */
+  /** Makes the request from `owner` expire at the given time, unless it has already expired. */
   readonly withdraw: (datastore: DatastoreName, owner: string, at: string) => Promise<boolean>;
-  /** Notes that people declined the request of `owner`. Does nothing if that request was already used. */
+  /** Records that the request from `owner` was declined. Does nothing if the request has already been used. */
   readonly noteDecline: (datastore: DatastoreName, owner: string, declinedAt: string) => Promise<boolean>;
   /**
-   * Notes that the separation call is about to be made, and uses up the approved request, in one conditional write. The
-   * intent must have exactly that epoch and no separation call yet. The request's owner must hold the claim and own the
-   * intent.
+   * Records that the separation call is about to be sent and consumes the approved request, in one conditional write.
+   * The intent must have exactly this epoch and no earlier separation call. The request's owner must hold the claim and
+   * own the intent.
    */
   readonly noteSeparation: (
     datastore: DatastoreName,
     epoch: Epoch,
     call: { readonly calledAt: string; readonly approval: ApprovalRequest },
   ) => Promise<boolean>;
-  /** Notes progress on the intent, if the intent still has exactly that epoch. */
+  /** Records progress on the intent, if it still has exactly this epoch. */
   readonly noteProgress: (datastore: DatastoreName, epoch: Epoch, progress: IntentProgress) => Promise<boolean>;
-  /** Remembers an epoch that was copied from another Region. The remembered epoch is never lowered. */
+  /** Stores an epoch that was copied from another Region. The stored epoch is never lowered. */
   readonly rememberEpoch: (datastore: DatastoreName, epoch: Epoch) => Promise<void>;
   /**
-   * Replaces or deletes the note about an outage and the pages that people got about it. Nothing is written if somebody
-   * else has changed the note since `from` was read.
+   * Replaces or deletes the record of an outage and the pages that were sent for it. Nothing is written if the record
+   * has changed since `from` was read.
    */
   readonly changeOutage: (
     datastore: DatastoreName,
     change: { readonly from: Outage | undefined; readonly to: Outage | undefined },
   ) => Promise<boolean>;
-  /** Replaces the note about the pause of a game day, unless that note is about a later pause. */
+  /** Replaces the record of a game day pause, unless the stored pause is more recent. */
   readonly notePause: (datastore: DatastoreName, pause: GameDayPause) => Promise<void>;
   readonly readProbe: (datastore: DatastoreName) => Promise<ProbeMemory | undefined>;
-  /** Replaces `before`, which the caller read. Nothing is written if another check has replaced it since. */
+  /**
+   * Replaces `before`, which the caller has read. Nothing is written if another check has replaced it in the meantime.
+   */
   readonly writeProbe: (memory: ProbeMemory, before: ProbeMemory | undefined) => Promise<void>;
-  /** The `host:port` that ElastiCache last reported for the cluster of a Region. */
+  /** Reads the `host:port` that ElastiCache last reported for a Region's cluster. */
   readonly readAddress: (datastore: DatastoreName, region: Region) => Promise<string | undefined>;
   readonly writeAddress: (datastore: DatastoreName, region: Region, address: string) => Promise<void>;
   readonly readReconcile: (datastore: DatastoreName) => Promise<ReconcileMemory | undefined>;
   readonly writeReconcile: (memory: ReconcileMemory) => Promise<void>;
-  /** Stores a text for people, such as the outcome of a run. The text expires after 90 days. */
+  /** Stores human-readable text, such as the outcome of a run. The text expires after 90 days. */
   readonly note: (datastore: DatastoreName, key: string, text: string) => Promise<void>;
   /**
-   * Like `note`, but the text never expires. Step Functions deletes an execution after 90 days, and people ask about
-   * the last failover for longer.
+   * Like `note`, but the text never expires. Step Functions deletes an execution after 90 days, but operators need the
+   * last failover for longer.
    */
   readonly keep: (datastore: DatastoreName, key: string, text: string) => Promise<void>;
   readonly readNote: (datastore: DatastoreName, key: string) => Promise<string | undefined>;

@@ -1,18 +1,18 @@
-/** What the adapters return: the answers of AWS, without the types of its SDK. */
+/** The types that the adapters return: AWS responses, without the SDK's types. */
 
 /**
- * The result of one remote call. `dark`: no DNS answer, no connection, no TLS, no answer in time, or a 5xx. `refused`:
- * a 4xx, which proves that the service is alive. `unknown`: the failure proves nothing.
+ * The result of one remote call. `dark`: unreachable, because of a DNS, connection or TLS failure, a timeout or a 5xx.
+ * `refused`: a 4xx, which proves that the service is alive. `unknown`: the failure proves nothing.
  */
 export type CallResult<T> =
   | { readonly outcome: 'answered'; readonly value: T }
   | {
       readonly outcome: 'dark' | 'refused' | 'unknown';
-      /** For people. No decision reads it. */
+      /** A human-readable description. Decisions never read it. */
       readonly detail: string;
       /**
-       * The error's name from AWS, such as `AccessDenied`, or its code from the network, such as `ECONNRESET`. It is
-       * never stored, and never sent to another Region: older versions parse strictly.
+       * The AWS error name, such as `AccessDenied`, or the network error code, such as `ECONNRESET`. It is never stored
+       * or sent to another Region, because older versions parse strictly.
        */
       readonly code?: string;
     };
@@ -30,10 +30,10 @@ export interface GroupView {
   }[];
 }
 
-/** One member's replication group, as the API of the member's own Region reports it. */
+/** One member's replication group, as reported by the API in the member's Region. */
 export interface MemberView {
   readonly status: string;
-  /** The role in its Global Datastore. Absent if the group belongs to none, for example after a separation. */
+  /** The group's role in its Global Datastore. Absent if it does not belong to one, for example after a separation. */
   readonly role?: string;
   readonly globalReplicationGroupId?: string;
   readonly cluster: boolean;
@@ -41,35 +41,35 @@ export interface MemberView {
   readonly reader?: string;
   readonly configuration?: string;
   readonly port: number;
-  /** The port on which a serverless cache announces a replica. */
+  /** The port on which a serverless cache advertises a replica. */
   readonly readerPort?: number;
   /** `nodes`: the number of nodes in the shard, including its primary. */
   readonly shards: readonly { readonly id: string; readonly status: string; readonly nodes?: number }[];
-  /** When a cache without nodes was created. That alone tells it from an earlier one of the same name. */
+  /**
+   * The creation time of a serverless cache. It is the only way to distinguish the cache from an earlier one with the
+   * same name.
+   */
   readonly createdAt?: string;
   /** Whether Multi-AZ is enabled. */
   readonly isMultiAz?: boolean;
-  /** TLS is on, but clients may connect without it. */
+  /** TLS is enabled, but clients may connect without it. */
   readonly isTlsOptional?: true;
   readonly hasAuthToken?: true;
-  /** The ids of its user groups. Absent if it has none. */
+  /** The ids of the cluster's user groups. Absent if it has none. */
   readonly userGroups?: readonly string[];
-  /**
-   * The ids of the nodes, for the dimensions of metrics. The ids come from ElastiCache and are never derived from
-   * names.
-   */
+  /** The node ids, for metric dimensions. They come from ElastiCache and are never derived from names. */
   readonly nodes: readonly string[];
 }
 
-/** The engine's parameters of a cluster, by their names. */
+/** A cluster's engine parameters, keyed by name. */
 export interface ParameterGroup {
   readonly name: string;
   readonly values: ReadonlyMap<string | undefined, string | undefined>;
 }
 
 /**
- * A value that an alarm has evaluated. `breaches`: whether the value breaches the alarm's own threshold. Absent if that
- * cannot be known, as with anomaly detection.
+ * A value that an alarm has evaluated. `breaches` is whether it breaches the alarm's threshold, and is absent if that
+ * cannot be determined, as with anomaly detection.
  */
 export interface AlarmPoint {
   readonly at: Date;
@@ -82,14 +82,14 @@ export interface AlarmView {
   readonly name: string;
   readonly state: 'OK' | 'ALARM' | 'INSUFFICIENT_DATA';
   /**
-   * The newest value first. `at` is the start of the value's period. Empty for a composite or log alarm, or if no
-   * data was published.
+   * Latest value first. `at` is the start of the value's period. Empty for a composite or log alarm, or if no data was
+   * published.
    */
   readonly recent: readonly AlarmPoint[];
   readonly kind: 'metric' | 'composite' | 'log';
   /** The longest period among the alarm's metrics, in seconds. Absent for a composite or log alarm. */
   readonly periodSeconds?: number;
-  /** Its data cannot be checked against a fixed threshold, as with an anomaly band, PromQL or a query of logs. */
+  /** The alarm's data cannot be checked against a fixed threshold, as with an anomaly band, PromQL or a log query. */
   readonly isUnverifiable?: true;
   /** The alarm's actions are disabled. */
   readonly isSilenced?: true;
@@ -105,8 +105,8 @@ export interface MetricValue {
 }
 
 /**
- * A parameter as it was read. Parameter Store has no conditional writes. If the next write returns another version than
- * the one after `version`, somebody else has written the parameter too.
+ * A parameter as it was read. Parameter Store has no conditional writes. If the next write does not return `version` +
+ * 1, someone else has also written the parameter.
  */
 export interface Parameter {
   readonly value: string;
@@ -123,8 +123,8 @@ export interface RecordSet {
   readonly ttl: number;
   readonly values: readonly string[];
   /**
-   * Whether the record set is an alias, has a routing policy (weighted, failover, latency, …) or has another type. Such
-   * a record set is never changed.
+   * Whether the record set is an alias, has a routing policy (weighted, failover, latency, …) or is of another type.
+   * Such a record set is never changed.
    */
   readonly routed: boolean;
 }

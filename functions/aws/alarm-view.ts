@@ -3,17 +3,18 @@ import type { AlarmView } from '../ports.ts';
 import { given } from './given.ts';
 import type { DataPoint } from './metric-data.ts';
 
-/** The id that our own request gives to the query of a single-metric alarm. */
+/** The query id that we use when requesting the values of a single-metric alarm. */
 const single = 'watched';
 
-/** The queries that give an alarm's values, and the id of the query that the alarm watches. */
+/** The queries that return an alarm's values, and the id of the query that the alarm evaluates. */
 export interface AlarmMetric {
   readonly queries: MetricDataQuery[];
   readonly id: string;
 }
 
 /**
- * What a metric alarm watches. Undefined if the alarm has neither a metric nor queries, which AWS does not rule out.
+ * Returns the queries behind a metric alarm. Undefined if the alarm has neither a metric nor queries, which the API
+ * allows.
  */
 export const metricOfAlarm = (alarm: MetricAlarm): AlarmMetric | undefined => {
   const { Namespace, MetricName, Dimensions, Period, Statistic, ExtendedStatistic, Unit, Metrics } = alarm;
@@ -42,10 +43,10 @@ export const metricOfAlarm = (alarm: MetricAlarm): AlarmMetric | undefined => {
 export const periodOf = ({ queries }: AlarmMetric): number =>
   Math.max(...queries.map((query) => query.MetricStat?.Period ?? query.Period ?? 60));
 
-/** An unknown state is an error, because it proves nothing, least of all that the alarm is not OK. */
+/** Throws on an unknown state, because it proves nothing. In particular, it does not prove that the alarm is not OK. */
 const stateOf = (state: unknown): AlarmView['state'] => {
   if (state === 'OK' || state === 'ALARM' || state === 'INSUFFICIENT_DATA') return state;
-  throw new Error('AWS answered with an alarm state that is none');
+  throw new Error('AWS returned an unknown alarm state');
 };
 
 export const metricView = (alarm: MetricAlarm, points: readonly DataPoint[]): AlarmView => {
@@ -70,10 +71,10 @@ export const compositeView = (alarm: CompositeAlarm): AlarmView => ({
   kind: 'composite',
   recent: [],
   ...(alarm.ActionsEnabled === false && { isSilenced: true as const }),
-  children: childrenOf(given(alarm.AlarmRule, "a composite's rule")),
+  children: childrenOf(given(alarm.AlarmRule, "a composite alarm's rule")),
 });
 
-/** A log alarm evaluates a scheduled query, whose results no metric holds. */
+/** A log alarm evaluates a scheduled query, whose results are not stored in a metric. */
 export const logView = (alarm: LogAlarm): AlarmView => ({
   name: given(alarm.AlarmName, "an alarm's name"),
   state: stateOf(alarm.StateValue),
@@ -84,8 +85,8 @@ export const logView = (alarm: LogAlarm): AlarmView => ({
 });
 
 /**
- * Judges a value by the alarm's own operator and threshold. Undefined for anomaly detection, which compares with a
- * band.
+ * Evaluates a value against the alarm's operator and threshold. Undefined for anomaly detection, which compares against
+ * a band.
  */
 const isBreaching = ({ ComparisonOperator, Threshold }: MetricAlarm, value: number): boolean | undefined => {
   if (Threshold === undefined) return undefined;
@@ -104,7 +105,7 @@ const isBreaching = ({ ComparisonOperator, Threshold }: MetricAlarm, value: numb
 };
 
 const quoted = `"[^"]*"|'[^']*'`;
-/** `ALARM(a)`, or `AT_LEAST(2, NOT OK, (a, b))`. The groups hold the one name, or the list. */
+/** Matches `ALARM(a)` or `AT_LEAST(2, NOT OK, (a, b))`. The capture groups contain the single name or the list. */
 const mention = new RegExp(
   String.raw`\b(?:ALARM|OK|INSUFFICIENT_DATA)\s*\(\s*(${quoted}|[^)"']*?)\s*\)|\bAT_LEAST\s*\([^(]*\(((?:${quoted}|[^)"'])*)\)`,
   'gi',
@@ -112,7 +113,8 @@ const mention = new RegExp(
 const listed = new RegExp(String.raw`${quoted}|[^,\s][^,]*`, 'g');
 
 /**
- * Names in a rule such as `ALARM("a") AND NOT OK(arn:aws:cloudwatch:us-west-2:111122223333:alarm:b)`.
+ * Extracts the alarm names from a rule such as
+ * `ALARM("a") AND NOT OK(arn:aws:cloudwatch:us-west-2:111122223333:alarm:b)`.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarm-combining.html
  */
 export const childrenOf = (rule: string): readonly string[] => {

@@ -16,8 +16,8 @@ export const bus: Adapter<Bus> = (runtime) => {
       const { FailedEntryCount, Entries } = await client(runtime.settings.region).send(
         new PutEventsCommand({ Entries: [entry] }),
       );
-      // EventBridge answers with status 200 even if it refuses an entry.
-      if (FailedEntryCount !== 0) throw new Error(`EventBridge refused ${type}: ${Entries?.[0]?.ErrorMessage}`);
+      // EventBridge returns status 200 even if it rejects an entry.
+      if (FailedEntryCount !== 0) throw new Error(`EventBridge rejected ${type}: ${Entries?.[0]?.ErrorMessage}`);
     },
   };
 };

@@ -7,8 +7,8 @@ import type { CallProfile } from './deadlines.ts';
 import { deadlines, profileFor } from './deadlines.ts';
 
 /**
- * The options of an SDK client for one Region. The client's deadlines are enforced; by default, the SDK only warns
- * about missed deadlines.
+ * Builds the SDK client options for one Region. Timeouts are enforced, whereas by default the SDK only logs a warning
+ * when one is exceeded.
  */
 export const clientOptions = (
   { transport, credentials, log }: Pick<Runtime, 'transport' | 'credentials' | 'log'>,
@@ -23,8 +23,8 @@ export const clientOptions = (
 });
 
 /**
- * Drops everything that the SDK logs, except for missing permissions. A caller may treat such a refusal as "unknown"
- * and hold, and people must be able to see why.
+ * Discards all SDK log output except for permission errors. A caller may treat a denied call as "unknown" and hold the
+ * run, and operators must be able to see why.
  */
 const denialsOnly = (log: Runtime['log']): Logger => ({
   trace: () => {},
@@ -42,19 +42,19 @@ const overTheNetwork: Transport = ({ connectionTimeout, requestTimeout, maxAttem
   connectionTimeout,
   requestTimeout,
   throwOnRequestTimeout: true,
-  // Limits silence in the middle of an answer. `requestTimeout` covers only the time until the first byte.
+  // Limits idle time in the middle of a response. `requestTimeout` only covers the time to the first byte.
   socketTimeout: requestTimeout,
-  // A connection that was kept while the function was frozen may be dead. A call with one attempt would take that for a
-  // dark Region, so such calls reuse no connection. Very long calls are the exception: without keep-alive, a connection
-  // is cut after 350 s without traffic.
+  // A connection that stayed open while the function was frozen may be dead. A single-attempt call would mistake that
+  // for an unreachable Region, so these calls do not reuse connections. Very long calls are the exception: without
+  // keep-alive, a connection is dropped after 350 s of inactivity.
   httpsAgent: {
     keepAlive: maxAttempts > 1 || requestTimeout > 300_000,
-    // By default, Node gives each address of a name 250 ms, which is too short for a distant Region.
+    // By default, Node tries each address of a host for 250 ms, which is too short for a distant Region.
     autoSelectFamilyAttemptTimeout: 500,
   },
 });
 
-/** Creates one client per Region and kind of call, on first use. */
+/** Creates one client per Region and call profile, on first use. */
 export const clientsOf = <Client>(
   runtime: Runtime,
   create: (options: ReturnType<typeof clientOptions>) => Client,

@@ -14,7 +14,10 @@ import { given, unless } from './given.ts';
 import { allItems } from './paginate.ts';
 import { topologyAskedOnce } from './topology.ts';
 
-/** Each call has one short attempt, because people may wait for a dry run. All datastores ask in the same second. */
+/**
+ * Each call makes a single short attempt, because an operator may be waiting for a dry run. All datastores make these
+ * calls in the same second.
+ */
 export const clusterSettings: Adapter<ClusterSettings> = (runtime) => {
   const clients = clientsOf(runtime, (options) => new ElastiCacheClient(options));
   const { readMember } = topologyAskedOnce(runtime);
@@ -44,7 +47,7 @@ export const clusterSettings: Adapter<ClusterSettings> = (runtime) => {
   };
 };
 
-/** A user group with the names of its users. Undefined if there is no such group. */
+/** Reads a user group and the names of its users. Undefined if the group does not exist. */
 export const readUserGroup = async (client: ElastiCacheClient, id: string) => {
   const command = new DescribeUserGroupsCommand({ UserGroupId: id.toLowerCase() });
   const [group] = (await unless('UserGroupNotFoundFault', client.send(command)))?.UserGroups ?? [];

@@ -12,7 +12,10 @@ import { createGroup, readGroup, readGroupEngine, removeGroup } from './kinds/gr
 import { isLoneNode, readNode, readNodeEngine } from './kinds/node.ts';
 import { createServerless, readServerless, readServerlessEngine, removeServerless } from './kinds/serverless.ts';
 
-/** `resource` is the type in an ARN. A restore makes a replication group of a lone node, and nothing deletes a node. */
+/**
+ * `resource` is the resource type in an ARN. A standalone node is restored as a replication group, and nodes are never
+ * deleted.
+ */
 const kinds = {
   group: {
     read: readGroup,
@@ -32,7 +35,7 @@ const kinds = {
 };
 
 /**
- * ElastiCache, as far as it makes clusters from backups.
+ * The ElastiCache calls that create clusters from backups.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-seeding-redis.html
  */
 export const clusters: Adapter<Clusters> = (runtime) => {
@@ -68,12 +71,12 @@ const ignoreIfAbsent = (error: unknown): undefined => {
 };
 
 const throwIfRefused = (error: unknown): void => {
-  // Somebody else created the cluster in the meantime. The next step that reads the cluster compares its description.
+  // Someone else created the cluster in the meantime. The next step that reads the cluster checks its description.
   if (isNamed(error, 'ReplicationGroupAlreadyExistsFault') || isNamed(error, 'ServerlessCacheAlreadyExistsFault'))
     return;
   const { $fault, name, message } = Object(error);
-  // Despite its name, `InvalidCredentialsException` can mean "Please try again". The workflow does so.
+  // Despite its name, `InvalidCredentialsException` can mean "Please try again", so the workflow retries it.
   const isRefusal = $fault === 'client' && !isThrottled(error) && !isNamed(error, 'InvalidCredentialsException');
-  // The page of the restore reads the code before the colon.
+  // The restore page parses the error code before the colon.
   throw isRefusal ? new ClusterRefused(`${name}: ${message}`, { cause: error }) : error;
 };

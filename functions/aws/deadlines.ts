@@ -3,12 +3,13 @@ import type { Runtime } from '../middleware/runtime.ts';
 import type { Deadlines } from '../middleware/transport.ts';
 
 /**
- * How long each kind of call may take, in milliseconds. The SDK's own defaults would wait for minutes.
+ * The timeouts for each kind of call, in milliseconds. With its defaults, the SDK would wait for minutes.
  *
- * `there`: another Region, which may be dark. Such a call has one attempt, so that nothing on the critical path waits
- * for a dark Region twice. `promotion`: never sent twice, because the call has no idempotency token. `route53`: its
- * control plane is in us-east-1, which may be the dark Region. `invoke`: longer than the 5 s for which the invoked
- * function may run.
+ * - `there`: a call to another Region, which may be unreachable. It is attempted once, so that nothing on the critical
+ *   path waits twice for an unreachable Region.
+ * - `promotion`: never sent twice, because the call has no idempotency token.
+ * - `route53`: the control plane is in us-east-1, which may be the unreachable Region.
+ * - `invoke`: longer than the invoked function's 5 s timeout.
  */
 export const deadlines = {
   here: { connectionTimeout: 1000, requestTimeout: 3000, maxAttempts: 3 },
@@ -20,11 +21,11 @@ export const deadlines = {
   /** The user's own functions, which may run for as long as Lambda allows. */
   hook: { connectionTimeout: 1000, requestTimeout: 870_000, maxAttempts: 1 },
   promotion: { connectionTimeout: 1000, requestTimeout: 20_000, maxAttempts: 1 },
-  /** A forced deployment of ECS, which has no idempotency token either. */
+  /** A forced ECS deployment. Like a promotion, it has no idempotency token. */
   restart: { connectionTimeout: 1000, requestTimeout: 10_000, maxAttempts: 1 },
 } as const satisfies Record<string, Deadlines>;
 export type CallProfile = keyof typeof deadlines;
 
-/** Whether a Region is the one in which this code runs. */
+/** Returns `here` for the Region in which this code is running, and `there` for any other Region. */
 export const profileFor = ({ settings }: Runtime, region: Region): 'here' | 'there' =>
   region === settings.region ? 'here' : 'there';

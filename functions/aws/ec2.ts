@@ -3,7 +3,7 @@ import { parseXML } from '@aws-sdk/xml-builder';
 import { collectBody, HttpRequest } from '@smithy/core/protocols';
 
 /**
- * Whether a VPC has this security group. Rejects like the SDK.
+ * Whether the security group exists in the VPC. Throws the same errors as the SDK.
  * https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_DescribeSecurityGroups.html
  */
 export const isSecurityGroupIn = async (client: ElastiCacheClient, { id, vpc }: { id: string; vpc: string }) => {
@@ -19,8 +19,8 @@ export const isSecurityGroupIn = async (client: ElastiCacheClient, { id, vpc }: 
 };
 
 /**
- * The VPC of a subnet, and its IPv4 CIDR block. Undefined if there is none: a filter finds nothing, and does not fail.
- * `endpoint` is a URL in the place of EC2's own.
+ * Reads a subnet's VPC and IPv4 CIDR block. Undefined if the subnet does not exist: a filter without a match returns an
+ * empty list instead of an error. `endpoint` overrides the EC2 endpoint URL.
  */
 export const readSubnet = async (client: ElastiCacheClient, id: string, endpoint?: string) => {
   const form = {
@@ -37,12 +37,12 @@ export const readSubnet = async (client: ElastiCacheClient, id: string, endpoint
   return { vpc: String(subnet.vpcId), ...(zone && { zone }), ...(range && { range }) };
 };
 
-/** A rule of a security group. The protocol `-1` stands for all, and has no ports. */
+/** A security group rule. Protocol `-1` means all protocols and has no ports. */
 export interface SecurityRule {
   readonly protocol: string;
   readonly fromPort: number;
   readonly toPort: number;
-  /** The security groups and IPv4 CIDR blocks on the other side. */
+  /** The security groups and IPv4 CIDR blocks that are the rule's source or destination. */
   readonly groups: readonly string[];
   readonly ranges: readonly string[];
   readonly hasPrefixList: boolean;
@@ -50,7 +50,7 @@ export interface SecurityRule {
 
 export type SecurityGroupRules = Readonly<Record<'ingress' | 'egress', readonly SecurityRule[]>>;
 
-/** The rules of a security group. Undefined if the answer does not show them. */
+/** Reads the rules of a security group. Undefined if the response does not include them. */
 export const readSecurityGroup = async (
   client: ElastiCacheClient,
   id: string,
@@ -74,10 +74,10 @@ const rulesIn = (permissions: unknown): readonly SecurityRule[] =>
     hasPrefixList: itemsOf(prefixListIds).length > 0,
   }));
 
-/** The parser makes an array only of several items. */
+/** The XML parser only returns an array if there is more than one item. */
 const itemsOf = (list: unknown): readonly Record<string, unknown>[] => [Object(list).item ?? []].flat();
 
-/** Uses the Region, the signer and the deadlines of another client. EC2's own would add 570 KB to a bundle. */
+/** Calls EC2 with the Region, signer and timeouts of another client. The EC2 client would add 570 KB to a bundle. */
 const askEc2 = async ({ config }: ElastiCacheClient, form: Record<string, string>, endpoint?: string) => {
   const signingRegion = await config.region();
   const { url } = config.endpointProvider({ Region: signingRegion, UseFIPS: false, UseDualStack: false });
@@ -100,7 +100,9 @@ const askEc2 = async ({ config }: ElastiCacheClient, form: Record<string, string
   throw Object.assign(new Error(message), { name, $metadata: { httpStatusCode: response.statusCode } });
 };
 
-/** A proxy or a load balancer may answer with something else than EC2's XML. Then the status alone counts. */
+/**
+ * A proxy or load balancer may respond with something other than EC2's XML. In that case, only the status code is used.
+ */
 const errorIn = (text: string): { readonly Code?: string; readonly Message?: string } => {
   try {
     return parseXML(text).Response?.Errors?.Error ?? {};

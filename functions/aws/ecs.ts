@@ -17,11 +17,11 @@ import { clientsOf } from './clients.ts';
 import { given, unless } from './given.ts';
 import { inBatches } from './in-batches.ts';
 
-/** The most services that `DescribeServices` accepts. */
+/** The maximum number of services in one `DescribeServices` call. */
 const maxServices = 10;
 
 /**
- * ECS in this Region. An account may make 20 reads and 5 updates a second.
+ * ECS in this Region. An account is limited to 20 reads and 5 updates per second.
  * https://docs.aws.amazon.com/AmazonECS/latest/APIReference/request-throttling.html
  */
 export const ecs: Adapter<Ecs> = (runtime) => {
@@ -35,11 +35,11 @@ export const ecs: Adapter<Ecs> = (runtime) => {
     };
     const failure = failures.find(({ reason }) => reason !== 'MISSING');
     if (failure) throw new Error(`ECS could not describe ${failure.arn}: ${failure.reason}`);
-    // ECS shows a deleted service for a while, also beside a new one of the same name.
+    // ECS keeps listing a deleted service for a while, even alongside a new service with the same name.
     const active = services.filter(({ status }) => status === 'ACTIVE');
     return new Map(active.map((each) => [given(each.serviceName, 'a name'), viewOf(each)]));
   });
-  // A revision of a task definition never changes.
+  // Task definition revisions are immutable, so they can be cached.
   const definitions = new Map<string, readonly ContainerView[]>();
   const readContainers = async (arn: string): Promise<readonly ContainerView[]> => {
     const { taskDefinition } = await client(region).send(new DescribeTaskDefinitionCommand({ taskDefinition: arn }));
@@ -55,7 +55,7 @@ export const ecs: Adapter<Ecs> = (runtime) => {
 
     wasDeployedSince: ({ cluster, service }, after) =>
       attempt(async () => {
-        // A page of a filtered list may be empty, although a later page is not.
+        // A page of a filtered list may be empty even though a later page is not.
         let nextToken: string | undefined;
         do {
           const command = new ListServiceDeploymentsCommand({ cluster, service, createdAt: { after }, nextToken });
@@ -76,7 +76,7 @@ export const ecs: Adapter<Ecs> = (runtime) => {
   };
 };
 
-/** The defaults are those of https://docs.aws.amazon.com/AmazonECS/latest/APIReference/API_DeploymentConfiguration.html */
+/** The defaults come from https://docs.aws.amazon.com/AmazonECS/latest/APIReference/API_DeploymentConfiguration.html */
 const viewOf = (service: Service): ServiceView => {
   const {
     strategy = 'ROLLING',
@@ -89,9 +89,9 @@ const viewOf = (service: Service): ServiceView => {
   };
   return {
     desired: given(service.desiredCount, 'a desired count'),
-    tasks: given(service.runningCount, 'a count of tasks') + (service.pendingCount ?? 0),
+    tasks: given(service.runningCount, 'a task count') + (service.pendingCount ?? 0),
     deployments: (service.deployments ?? []).map(deploymentOf),
-    // In Express Mode, only the deployment names it.
+    // In Express Mode, only the deployment specifies the task definition.
     taskDefinition:
       service.deployments?.find(({ status }) => status === 'PRIMARY')?.taskDefinition ?? service.taskDefinition,
     controller: service.deploymentController?.type ?? 'ECS',
@@ -118,9 +118,9 @@ const containerOf = (container: ContainerDefinition): ContainerView => {
 };
 
 const deploymentOf = (deployment: Deployment): DeploymentView => ({
-  id: given(deployment.id, 'the id of a deployment'),
+  id: given(deployment.id, 'a deployment id'),
   isPrimary: deployment.status === 'PRIMARY',
-  createdAt: given(deployment.createdAt, 'the time of a deployment'),
+  createdAt: given(deployment.createdAt, 'a deployment time'),
   rollout: deployment.rolloutState,
   rolloutReason: deployment.rolloutStateReason,
   running: deployment.runningCount ?? 0,

@@ -7,8 +7,8 @@ import { clientsOf } from './clients.ts';
 import { given, unless } from './given.ts';
 
 /**
- * Only these states prove that an execution will never act again. PENDING_REDRIVE does not, nor does a state that AWS
- * may add.
+ * Only these statuses guarantee that an execution will never act again. PENDING_REDRIVE does not, and neither does any
+ * status that AWS may add.
  */
 export const hasEnded = (status = ''): boolean => ['SUCCEEDED', 'FAILED', 'TIMED_OUT', 'ABORTED'].includes(status);
 

@@ -5,13 +5,16 @@ import type { Flags } from '../ports.ts';
 import { clientsOf } from './clients.ts';
 import { given, unless } from './given.ts';
 
-/** Empty objects in this Region's bucket of flags. https://docs.aws.amazon.com/AmazonS3/latest/API/ */
+/**
+ * Takeover flags, which are empty objects in this Region's flag bucket.
+ * https://docs.aws.amazon.com/AmazonS3/latest/API/
+ */
 export const flags: Adapter<Flags> = (runtime) => {
   const { region, config } = runtime.settings;
   const client = clientsOf(runtime, (options) => new S3Client(options));
   const Bucket = namesIn(config).flagBucket(region);
   return {
-    // The next pass reads it again, so it has the short deadline of a call to another Region.
+    // Uses the short timeout for cross-Region calls, because the next pass will read the flag again.
     read: async (Key) => {
       const found = await unless('NotFound', client(region, 'there').send(new HeadObjectCommand({ Bucket, Key })));
       return found && given(found.LastModified, 'a time');

@@ -13,7 +13,7 @@ import type { Functions } from '../ports.ts';
 import { clientsOf } from './clients.ts';
 import type { CallProfile } from './deadlines.ts';
 
-/** Lambda, by the functions' fixed names. https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html */
+/** Invokes our Lambda functions by their fixed names. https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html */
 export const functions: Adapter<Functions> = (runtime) => {
   const { region, config } = runtime.settings;
   const client = clientsOf(runtime, (options) => new LambdaClient(options));
@@ -51,7 +51,8 @@ export const functions: Adapter<Functions> = (runtime) => {
       const callee = { in: there, name: names.fenceCache(request.datastore) };
       const { count, ...plain } = request;
       if (!count) return invoke(callee, plain, FenceAnswer);
-      // An earlier version would fail on `count`. With `warmUp` beside it, that version does nothing and answers `warm`.
+      // An earlier version would fail on `count`. If `warmUp` is also present, that version does nothing and returns
+      // `warm`.
       const answer = await invoke(callee, { ...request, warmUp: false }, FenceAnswer.or(z.literal('warm')));
       return answer === 'warm' ? invoke(callee, plain, FenceAnswer) : answer;
     },
@@ -84,7 +85,9 @@ export const functions: Adapter<Functions> = (runtime) => {
   };
 };
 
-/** All datastores of a pass call another Region at the same moment. Equal calls that overlap are made once. */
+/**
+ * Merges identical concurrent calls into one, because all datastores in a pass call another Region at the same time.
+ */
 const sharedCalls = <T>(): ((identity: unknown, call: () => Promise<T>) => Promise<T>) => {
   const underWay = new Map<string, Promise<T>>();
   return (identity, call) => {
@@ -95,7 +98,9 @@ const sharedCalls = <T>(): ((identity: unknown, call: () => Promise<T>) => Promi
   };
 };
 
-/** The error of an invoked function, under the error's own name. Its code tells it from an error of Lambda. */
+/**
+ * Rebuilds an invoked function's error under its original name. The code distinguishes it from a Lambda service error.
+ */
 const failureOf = (name: string, answer: unknown): Error => {
   const { errorType, errorMessage } = { errorType: 'FunctionError', errorMessage: 'no message', ...Object(answer) };
   return Object.assign(new Error(`${name}: ${errorMessage}`), { name: String(errorType), code: 'FunctionError' });

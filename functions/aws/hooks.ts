@@ -18,7 +18,7 @@ export const hooks: Adapter<Hooks> = (runtime) => {
         .catch((error: unknown) => {
           throw isNamed(error, 'TimeoutError')
             ? new WarmUpFailed(
-                `${FunctionName} did not answer within ${Math.floor(deadlines.hook.requestTimeout / minuteMs)} minutes`,
+                `${FunctionName} did not respond within ${Math.floor(deadlines.hook.requestTimeout / minuteMs)} minutes`,
               )
             : error;
         });

@@ -4,13 +4,12 @@ import { SignatureV4 } from '@smithy/signature-v4';
 import type { Kind } from '../contract/backups.ts';
 import type { Credentials } from '../middleware/transport.ts';
 
-/** The longest validity that ElastiCache accepts for a token, in seconds. */
+/** The maximum token lifetime that ElastiCache accepts, in seconds. */
 const validSeconds = 900;
 
 /**
- * The password for IAM authentication at a cache: a presigned `connect` request without its scheme. The password is
- * computed here, without a call to AWS.
- * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/auth-iam.html
+ * Builds the password for IAM authentication with a cache: a presigned `connect` request without the scheme. It is
+ * computed locally, without calling AWS. https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/auth-iam.html
  */
 export const iamToken = async (
   { user, cache, region, kind }: { user: string; cache: string; region: string; kind?: Kind | undefined },

@@ -1,19 +1,22 @@
 import type { Runtime } from '../middleware/runtime.ts';
 
 interface Batch<T> {
-  /** When the batch is sent. An overdue batch was left by an earlier invocation, and its timer may never fire. */
+  /**
+   * The time at which the batch is sent. An overdue batch is left over from an earlier invocation, and its timer may
+   * never fire.
+   */
   readonly dueAt: number;
   readonly keys: Set<string>;
   readonly values: Promise<ReadonlyMap<string, T>>;
 }
 
-/** How long a batch waits for more keys. Datastores are read at the same time, but not exactly in step. */
+/** How long a batch waits for more keys. Datastores are read concurrently, but not at exactly the same instant. */
 const gatherMs = 10;
 
 /**
- * Reads many keys of one scope (a Region or a zone) with few calls. Keys that are requested at almost the same time
- * share a call, at most `maxKeys` keys per call. If a call fails, it fails for each of its keys. `undefined`: the key
- * does not exist.
+ * Batches reads within one scope (a Region or a hosted zone). Keys that are requested at almost the same time share a
+ * call, up to `maxKeys` keys per call. If a call fails, every key in it fails. `undefined` means that the key does not
+ * exist.
  */
 export const inBatches = <T>(
   { clock }: Pick<Runtime, 'clock'>,

@@ -1,6 +1,6 @@
 import type { AttributeValue } from '@aws-sdk/client-dynamodb';
 
-/** A JSON value in DynamoDB's format. Undefined members are left out. */
+/** Converts a JSON value to DynamoDB's format, omitting undefined members. */
 export const toAttribute = (value: unknown): AttributeValue => {
   if (value === null) return { NULL: true };
   if (typeof value === 'string') return { S: value };
@@ -8,7 +8,7 @@ export const toAttribute = (value: unknown): AttributeValue => {
   if (typeof value === 'number') return { N: String(value) };
   if (Array.isArray(value)) return { L: value.map(toAttribute) };
   if (typeof value === 'object') return { M: toItem(value) };
-  throw new Error(`a ${typeof value} cannot be kept in the journal`);
+  throw new Error(`a ${typeof value} cannot be stored in the journal`);
 };
 
 export const toItem = (value: object): Record<string, AttributeValue> =>
@@ -16,17 +16,17 @@ export const toItem = (value: object): Record<string, AttributeValue> =>
     Object.entries(value).flatMap(([key, member]) => (member === undefined ? [] : [[key, toAttribute(member)]])),
   );
 
-/** The JSON value of an attribute. Throws for types that `toAttribute` never writes. */
+/** Converts an attribute to a JSON value. Throws on types that `toAttribute` never writes. */
 const fromAttribute = (attribute: AttributeValue | undefined): unknown => {
-  // A member called `__proto__` arrives without its value.
-  if (attribute === undefined) throw new Error('the journal holds an attribute that we never write');
+  // A member named `__proto__` is returned without its value.
+  if (attribute === undefined) throw new Error('the journal contains an attribute of an unexpected type');
   if (attribute.NULL !== undefined) return null;
   if (attribute.S !== undefined) return attribute.S;
   if (attribute.BOOL !== undefined) return attribute.BOOL;
   if (attribute.N !== undefined) return Number(attribute.N);
   if (attribute.L !== undefined) return attribute.L.map(fromAttribute);
   if (attribute.M !== undefined) return fromItem(attribute.M);
-  throw new Error('the journal holds an attribute that we never write');
+  throw new Error('the journal contains an attribute of an unexpected type');
 };
 
 export const fromItem = (item: Readonly<Record<string, AttributeValue>>): Record<string, unknown> =>

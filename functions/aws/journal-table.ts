@@ -8,13 +8,13 @@ import { clientsOf } from './clients.ts';
 import { unless } from './given.ts';
 import { fromItem, toAttribute, toItem } from './items.ts';
 
-/** Where an item is: partition key `datastore`, sort key `item`. */
+/** An item's key: partition key `datastore` and sort key `item`. */
 interface Key {
   readonly datastore: string;
   readonly item: string;
 }
 
-/** A conditional change. `#name` stands for an attribute, `:name` for a member of `values`. */
+/** A conditional update. `#name` refers to an attribute, and `:name` to a member of `values`. */
 interface Change {
   readonly set?: string;
   readonly remove?: string;
@@ -22,7 +22,7 @@ interface Change {
   readonly values: Readonly<Record<string, unknown>>;
 }
 
-/** The journal's table in this Region. Items are read as a whole and checked by a schema. Changes are conditional. */
+/** The journal table in this Region. Items are read whole and validated against a schema. Updates are conditional. */
 export const journalTable = (runtime: Runtime) => {
   const { region, journalTable } = runtime.settings;
   const TableName = required(journalTable, variables.journalTable);
@@ -30,8 +30,8 @@ export const journalTable = (runtime: Runtime) => {
 
   return {
     /**
-     * Strongly consistent. Throws if the item does not fit the schema, because an unreadable journal must not look
-     * empty.
+     * A strongly consistent read. Throws if the item does not match the schema, because an unreadable journal must not
+     * look empty.
      */
     read: async <T>(key: Key, schema: z.ZodType<T>): Promise<T | undefined> => {
       const { Item } = await client(region).send(
@@ -48,7 +48,7 @@ export const journalTable = (runtime: Runtime) => {
       await client(region).send(new PutItemCommand({ TableName, Item: toItem({ ...members, ...key }) }));
     },
 
-    /** Like `write`, but does nothing if the item exists and its `member` is no longer what it `was`. */
+    /** Like `write`, but does nothing if the item exists and its `member` no longer equals `was`. */
     replace: async (key: Key, members: object, { member, was }: { member: string; was: unknown }): Promise<void> => {
       const command = new PutItemCommand({
         TableName,
@@ -60,7 +60,7 @@ export const journalTable = (runtime: Runtime) => {
       await unless('ConditionalCheckFailedException', client(region).send(command));
     },
 
-    /** One atomic compare-and-set. False means that the condition did not hold and nothing was written. */
+    /** An atomic compare-and-set. Returns false if the condition failed and nothing was written. */
     change: async (key: Key, { set, remove, when, values }: Change): Promise<boolean> => {
       const update = [set && `SET ${set}`, remove && `REMOVE ${remove}`].filter(Boolean).join(' ');
       const given = Object.entries(values).filter(([, value]) => value !== undefined);
@@ -69,7 +69,7 @@ export const journalTable = (runtime: Runtime) => {
         Key: toItem(key),
         UpdateExpression: update,
         ConditionExpression: when,
-        // Every name goes by its placeholder, because DynamoDB reserves many of them.
+        // Every attribute name uses a placeholder, because many of them are reserved words in DynamoDB.
         ExpressionAttributeNames: Object.fromEntries(
           [...`${update} ${when}`.matchAll(/#(\w+)/g)].map(([placeholder, name]) => [placeholder, name ?? '']),
         ),

@@ -10,19 +10,20 @@ const Note = z.object({ text: z.string() });
 const Address = z.object({ address: z.string() });
 
 /**
- * The stored epoch is lower. The pair is compared inside the condition, so that no other writer can come in between.
+ * The stored epoch is lower than the new one. The comparison is part of the condition, so that no other writer can
+ * intervene.
  */
 const isHigher = `(attribute_not_exists(#epoch) OR #epoch.#counter < :counter
   OR (#epoch.#counter = :counter AND #epoch.#region < :region))`;
 
-/** The stored intent is the one that is being written: our earlier attempt succeeded, but its answer was lost. */
+/** The stored intent equals the one being written: our earlier attempt succeeded, but its response was lost. */
 const isOurAttempt = `(#intent.#owner = :owner AND #intent.#calledAt = :calledAt
   AND #intent.#epoch.#counter = :counter AND #intent.#epoch.#region = :region
   AND attribute_not_exists(#intent.#verifiedAt) AND attribute_not_exists(#intent.#publishedAt))`;
 
 /**
- * The request for approval is open: it is the request that the caller read, it was not declined, and it has not
- * expired. Only our own earlier attempt may have used it.
+ * The approval request is open: it is the request that the caller read, it has not been declined, and it has not
+ * expired. It must be unused, except by our own earlier attempt.
  */
 const isOpenRequest = `#approval.#owner = :owner AND #approval.#askedAt = :askedAt
   AND #approval.#expiresAt >= :calledAt AND attribute_not_exists(#approval.#declinedAt)
@@ -39,8 +40,9 @@ export const journal: Adapter<Journal> = (runtime) => {
     readIncident: async (datastore) => (await table.read(incident(datastore), Incident)) ?? { datastore },
 
     /**
-     * Takes the claim only if it is free, ours, or still exactly the claim that the caller judged. So there are never
-     * two owners (N10). `yielding` is compared too, because an owner that has stopped waiting keeps its claim.
+     * Takes the claim only if it is free, already ours, or still exactly the claim that the caller evaluated. This
+     * guarantees that there are never two owners (N10). `yielding` is also compared, because an owner that has stopped
+     * waiting keeps its claim.
      */
     claim: (datastore, { claim, from }) => {
       const exactly = '#claim.#owner = :fromOwner AND #claim.#since = :fromSince AND #claim.#yielding = :fromYielding';
@@ -72,8 +74,8 @@ export const journal: Adapter<Journal> = (runtime) => {
       }),
 
     /**
-     * Nobody can free the claim of another owner. A claim that is already free counts as released, because our earlier
-     * attempt may have succeeded while its answer was lost.
+     * Only the owner can release a claim. A claim that is already free counts as released, because our earlier attempt
+     * may have succeeded even though its response was lost.
      */
     release: (datastore, owner) =>
       table.change(incident(datastore), {
@@ -82,7 +84,7 @@ export const journal: Adapter<Journal> = (runtime) => {
         values: { owner },
       }),
 
-    /** One promotion call per epoch (N12), only by the holder of the claim (N10), and only under a higher epoch. */
+    /** Allows one promotion call per epoch (N12), only by the claim's owner (N10), and only with a higher epoch. */
     accept: (datastore, intent, approval) =>
       table.change(incident(datastore), {
         set: `#intent = :intent, #epoch = :epoch${approval ? ', #approval.#usedAt = :calledAt' : ''}`,
@@ -119,8 +121,8 @@ export const journal: Adapter<Journal> = (runtime) => {
       }),
 
     /**
-     * One separation call per epoch, only by the holder of the claim. Our own earlier attempt is accepted, because its
-     * answer may have been lost.
+     * Allows one separation call per epoch, only by the claim's owner. A retry of our own attempt is accepted, because
+     * the response may have been lost.
      */
     noteSeparation: (datastore, epoch, { calledAt, approval: { owner, askedAt } }) =>
       table.change(incident(datastore), {
@@ -130,7 +132,7 @@ export const journal: Adapter<Journal> = (runtime) => {
         values: { owner, calledAt, askedAt, ...pair(epoch) },
       }),
 
-    /** Progress belongs to one epoch, so that a late writer cannot mark a newer intent as done. */
+    /** Progress is tied to an epoch, so that a late writer cannot mark a newer intent as done. */
     noteProgress: async (datastore, epoch, progress) => {
       const noted = Object.entries(progress).filter(([, at]) => at !== undefined);
       if (noted.length === 0) return true;

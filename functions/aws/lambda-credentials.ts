@@ -1,8 +1,7 @@
 /**
- * Replaces the SDK's `@aws-sdk/credential-provider-node` in the bundles. Lambda passes the credentials of the
- * function's role in the environment. Support for profiles, SSO and metadata servers would only make a bundle 90 KB
- * larger and its start slower.
- * https://docs.aws.amazon.com/lambda/latest/dg/configuration-envvars.html
+ * Replaces the SDK's `@aws-sdk/credential-provider-node` in the bundles. Lambda passes the execution role's credentials
+ * in the environment. Support for profiles, SSO and metadata endpoints would only add 90 KB to a bundle and slow down
+ * cold starts. https://docs.aws.amazon.com/lambda/latest/dg/configuration-envvars.html
  */
 export const defaultProvider = () => async () => {
   const { AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN } = process.env;

@@ -8,17 +8,17 @@ export interface DataPoint {
 }
 
 /**
- * The most queries that GetMetricData accepts.
+ * The maximum number of queries in one GetMetricData call.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/API_GetMetricData.html
  */
 const maxQueries = 500;
 
-/** All data points of the window by query id, newest first. Throws if the data of any query could not be computed. */
+/** Returns all data points in the window by query id, latest first. Throws if any query could not be evaluated. */
 export const readMetricData = async (
   client: CloudWatchClient,
   { queries, from, to }: { queries: readonly MetricDataQuery[]; from: Date; to: Date },
 ): Promise<ReadonlyMap<string, readonly DataPoint[]>> => {
-  if (queries.length > maxQueries) throw new Error(`${queries.length} queries, at most ${maxQueries} are possible`);
+  if (queries.length > maxQueries) throw new Error(`${queries.length} queries exceed the limit of ${maxQueries}`);
 
   const pages = await allPages(
     (NextToken) =>
@@ -45,7 +45,7 @@ export const readMetricData = async (
   return points;
 };
 
-/** A metric of one node of ElastiCache. With Valkey and Redis, each node is a cache cluster with one node. */
+/** Identifies a metric of one ElastiCache node. With Valkey and Redis, each node is a single-node cache cluster. */
 export const nodeMetric = (MetricName: string, node: string) => ({
   Namespace: 'AWS/ElastiCache',
   MetricName,

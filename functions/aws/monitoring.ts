@@ -17,14 +17,14 @@ import { allPages } from './paginate.ts';
 
 const newestValueWithinMs = 180_000;
 /**
- * How far back an alarm's values are read, to find out since when they breach. CloudWatch charges no more for this than
- * for the newest value.
+ * How far back to read an alarm's values to find when they started breaching. CloudWatch charges the same as for
+ * reading only the latest value.
  */
 const historyMs = hourMs;
 
 /**
- * How far back an alarm's values are read, in milliseconds. The value of an expression such as `RUNNING_SUM` may depend
- * on the whole window. So expressions are read over a short window, as CloudWatch evaluates them.
+ * Returns how far back to read an alarm's values, in milliseconds. The value of an expression such as `RUNNING_SUM` may
+ * depend on the whole window, so expressions are read over a short window, the way CloudWatch evaluates them.
  */
 const windowOf = (watched: AlarmMetric): number =>
   Math.max(
@@ -49,7 +49,7 @@ export const monitoring: Adapter<Monitoring> = (runtime) => {
   return {
     readAlarms: (region, names) =>
       attempt(async () => {
-        // Without both types, CloudWatch leaves composite alarms out.
+        // Unless both types are requested, CloudWatch omits composite alarms.
         const pages = await describe(client(region), names, ['MetricAlarm', 'CompositeAlarm']);
         const composites = pages.flatMap((page) => page.CompositeAlarms ?? []).map(compositeView);
         const plain = pages.flatMap((page) => page.MetricAlarms ?? []);
@@ -88,7 +88,10 @@ const describe = async (
   );
 };
 
-/** A Region that does not offer log alarms may refuse their type. So they get a call of their own, which may be refused. */
+/**
+ * A Region that does not support log alarms may reject the type, so they are read in a separate call that is allowed to
+ * fail.
+ */
 const readLogAlarms = async (there: CloudWatchClient, names: readonly string[]): Promise<readonly AlarmView[]> => {
   try {
     return (await describe(there, names, ['LogAlarm'])).flatMap((page) => page.LogAlarms ?? []).map(logView);
@@ -99,7 +102,7 @@ const readLogAlarms = async (there: CloudWatchClient, names: readonly string[]):
 };
 
 /**
- * The nodes in the secondary Region publish this metric, one value per minute.
+ * The nodes in the secondary Region publish this metric once a minute.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/CacheMetrics.Redis.html
  */
 const lagOf = (node: string, index: number) => ({

@@ -12,8 +12,8 @@ import { given } from './given.ts';
 import { allPages } from './paginate.ts';
 
 /**
- * One huge file would otherwise exhaust the memory of every restore. The largest file of ours is a manifest, which takes
- * about 200 bytes for each of a cluster's at most 500 shards.
+ * Without a limit, one huge file would make every restore run out of memory. Our largest file is a manifest, which
+ * takes about 200 bytes per shard, for up to 500 shards.
  */
 const maxBytes = 4_000_000;
 
@@ -42,7 +42,7 @@ export const objects: Adapter<Objects> = (runtime) => {
       const { Body, ContentLength } = await clientIn(region).send(new GetObjectCommand({ Bucket, Key }));
       const body = given(Body, 'a body');
       if (given(ContentLength, 'a size') <= maxBytes) return body.transformToString();
-      // An aborted request would raise an error on the stream that nobody handles.
+      // Aborting the request instead would raise an unhandled error on the stream.
       await body.transformToWebStream().cancel();
       return undefined;
     },

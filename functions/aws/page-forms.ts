@@ -1,40 +1,41 @@
 import type { Message } from '../contract/message.ts';
 import { metrics } from '../contract/names.ts';
 
-/** A message as SNS takes it. */
+/** A message in the format that SNS accepts. */
 export interface Form {
   readonly Subject?: string;
   readonly Message: string;
 }
 
 /**
- * SNS takes 262,144 bytes. A UTF-16 code unit needs at most three, also in JSON: a page has no control characters.
- * https://docs.aws.amazon.com/sns/latest/api/API_Publish.html
+ * SNS accepts 262,144 bytes. A UTF-16 code unit takes at most three bytes, even in JSON, because a page contains no
+ * control characters. https://docs.aws.amazon.com/sns/latest/api/API_Publish.html
  */
 const maxBody = 80_000;
 
-/** The page as text, for e-mail and for subscribers of your own. */
+/** Formats the page as plain text, for email and custom subscribers. */
 export const plainForm = ({ subject, body }: Message): Form => ({
   Subject: subjectLine(subject),
   Message: cut(body, maxBody),
 });
 
-/** The sentence that says who closes an incident. */
+/** Sentences that explain how an incident gets resolved. */
 export const closers = {
-  page: 'A later page resolves this incident.',
-  person: 'No page resolves this incident. Resolve it yourself when you are done.',
+  page: 'A later page will resolve this incident.',
+  person: 'This incident will not be resolved automatically. Resolve it yourself when you are done.',
 };
 
-/** Where and when a page is sent. */
+/** The Region and time from which a page is sent. */
 interface Sending {
-  /** Any topic of the Region that sends it. */
+  /** The ARN of any topic in the sending Region. */
   readonly topicArn: string;
   readonly now: Date;
 }
 
 /**
- * The page as changes of CloudWatch alarms, one for each incident. PagerDuty drops a message unless it is JSON with
- * `NewStateValue`, and its subject begins with that state: http://cetinich.net/content/2022/cloudwatch-pagerduty-sns/
+ * Formats the page as CloudWatch alarm state changes, one per incident. PagerDuty drops a message unless it is JSON
+ * with `NewStateValue` and its subject begins with that state:
+ * http://cetinich.net/content/2022/cloudwatch-pagerduty-sns/
  */
 export const pagerForms = ({ subject, body, pager: { opens, resolves } }: Message, sending: Sending): Form[] => {
   const [lead = '', ...rest] = body.split('\n\n');
@@ -44,7 +45,7 @@ export const pagerForms = ({ subject, body, pager: { opens, resolves } }: Messag
       AlarmName,
       NewStateValue,
       OldStateValue: NewStateValue === 'OK' ? 'ALARM' : 'OK',
-      // CloudWatch's own reasons are no longer.
+      // This is the maximum length of a reason in CloudWatch.
       NewStateReason: cut(`${subject}. ${lead.replaceAll('\n', ' ')}`, 1023),
       AlarmDescription: cut([subject, ...paragraphs].join('\n\n'), maxBody),
       ...alarmOf({ name: AlarmName, subject }, sending),
@@ -57,8 +58,9 @@ export const pagerForms = ({ subject, body, pager: { opens, resolves } }: Messag
 };
 
 /**
- * A test in the form of a composite alarm, which has no `Trigger`. Some pagers drop those. The real `checks-stopped` is
- * not forced for a test: it would stay in ALARM until a child changes, and could wake nobody meanwhile.
+ * Builds a test message in the format of a composite alarm, which has no `Trigger`. Some pagers drop such messages. The
+ * test does not force the real `checks-stopped` alarm, because it would stay in ALARM until a child alarm changes and
+ * could not open an incident in the meantime.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/API_SetAlarmState.html
  */
 export const compositeTestForm = (sending: Sending): Form => {
@@ -80,7 +82,10 @@ export const compositeTestForm = (sending: Sending): Form => {
   };
 };
 
-/** The other members of CloudWatch's message. No such alarm exists, but some pagers drop a message that lacks one. */
+/**
+ * The remaining members of a CloudWatch notification. The alarm does not exist, but some pagers drop a message if any
+ * member is missing.
+ */
 const alarmOf = ({ name, subject }: { name: string; subject: string }, { topicArn, now }: Sending) => {
   const [, partition, , region, account] = topicArn.split(':');
   const time = now.toISOString().replace('Z', '+0000');
@@ -94,7 +99,7 @@ const alarmOf = ({ name, subject }: { name: string; subject: string }, { topicAr
     AlarmActions: [],
     InsufficientDataActions: [],
     Trigger: {
-      // A pager may make its title from the metric. Alerta tells incidents apart by the first dimension.
+      // A pager may build its title from the metric name. Alerta distinguishes incidents by the first dimension.
       MetricName: subject,
       Dimensions: [{ name: 'Incident', value: name }],
       Namespace: metrics.namespace,
@@ -118,11 +123,12 @@ const chatLimits = { title: 250, description: 8000, nextStep: 350 };
 const fence = '```';
 
 /**
- * The page as a custom notification of Amazon Q Developer in chat applications. Slack and Teams have different markdown
- * and no common escape. So all but the first paragraph is a code block, and `inert` replaces what acts even there.
+ * Formats the page as a custom notification for Amazon Q Developer in chat applications. Slack and Teams use different
+ * Markdown dialects with no common escape syntax. Everything after the first paragraph therefore goes in a code block,
+ * and `sanitize` replaces the sequences that are interpreted even there.
  */
 export const chatForm = ({ subject, chat: { body, thread, links = [] } }: Message, runbook: string): Form => {
-  // Only the links to the runbook keep working.
+  // Only links to the runbook stay clickable.
   const link = `${runbook}#`;
   const [lead = '', ...rest] = body.split(link).map(inert).join(link).split('\n\n');
   const prose = cut(unstyled(lead).replaceAll('\n', '\n\n'), chatLimits.description / 2);
@@ -146,23 +152,26 @@ export const chatForm = ({ subject, chat: { body, thread, links = [] } }: Messag
   };
 };
 
-/** Text that mentions nobody, links nothing and ends no code block. The added spaces have no width. */
+/** Keeps text from mentioning a user, creating a link or closing a code block. The inserted spaces are zero-width. */
 const inert = (text: string): string =>
   text
     .replace(/@|:(?=\/\/)|\bwww(?=\.)|&(?=#?\w+;)|\](?=\()/gi, '$&\u200b')
     .replaceAll('<', '‹')
     .replaceAll('`', 'ˋ');
 
-/** Text outside a code block without bold, italic or struck words. An underscore within a word has no effect. */
+/**
+ * Keeps text outside a code block from being rendered as bold, italic or strikethrough. An underscore inside a word has
+ * no effect.
+ */
 const unstyled = (text: string): string =>
   text
     .replaceAll('*', '∗')
     .replaceAll('~', '∼')
     .replace(/(?<![a-z0-9])_/gi, 'ˍ');
 
-/** SNS takes at most 100 characters of printable ASCII. */
+/** SNS accepts a subject of at most 100 printable ASCII characters. */
 const subjectLine = (subject: string): string => subject.replace(/[^\x21-\x7e]+/g, ' ').slice(0, 100);
 
-/** At most `max` code units. A text that was cut says so, and has no half of a surrogate pair. */
+/** Truncates text to `max` code units, marks it as cut, and never splits a surrogate pair. */
 const cut = (text: string, max: number): string =>
   text.length <= max ? text : `${text.slice(0, max - '… (cut)'.length).replace(/\p{Cs}$/u, '')}… (cut)`;

@@ -1,9 +1,12 @@
-/** More pages than any answer that we request has. A server that never stops causes an error, not an endless loop. */
+/**
+ * More pages than any of our requests should return. A server that never stops paginating causes an error instead of an
+ * endless loop.
+ */
 const maxPages = 50;
 
 /**
- * Reads all pages of an answer. If one page fails, the whole call fails, because a part must never look like the
- * complete answer. `next` returns the marker of the following page, or nothing on the last page.
+ * Reads all pages of a response. If one page fails, the whole call fails, because a partial result must never look
+ * complete. `next` returns the marker for the next page, or nothing on the last page.
  */
 export const allPages = async <Page>(
   ask: (marker: string | undefined) => Promise<Page>,
@@ -12,21 +15,21 @@ export const allPages = async <Page>(
   const pages: Page[] = [];
   let marker: string | undefined;
   do {
-    if (pages.length === maxPages) throw new Error(`AWS answered with more than ${maxPages} pages`);
+    if (pages.length === maxPages) throw new Error(`AWS returned more than ${maxPages} pages`);
     const page = await ask(marker);
     pages.push(page);
-    // Some services end with an empty marker.
+    // Some services return an empty marker on the last page.
     marker = next(page) || undefined;
   } while (marker !== undefined);
   return pages;
 };
 
-/** One page of a list of ElastiCache, whose items are in `Member`. */
+/** One page of an ElastiCache list response, with its items in `Member`. */
 export type Listing<Member extends string> = { [Key in Member]?: unknown[] | undefined } & {
   Marker?: string | undefined;
 };
 
-/** The items of all pages of such a list. */
+/** Returns the items from all pages of an ElastiCache list response. */
 export const allItems = async <Member extends string, Page extends Listing<Member>>(
   member: Member,
   ask: (Marker: string | undefined) => Promise<Page>,

@@ -9,18 +9,18 @@ import { clientsOf } from './clients.ts';
 import { given } from './given.ts';
 import { inBatches } from './in-batches.ts';
 
-/** The most names that `GetParameters` accepts. */
+/** The maximum number of names in one `GetParameters` call. */
 const maxNames = 10;
 
 /**
- * Parameter Store. A Region allows 40 reads per second for the whole account, clients included. So several names are
- * read in one call. In an outage, the clients alone may use up all reads. No failover may fail because of that, so a
- * throttled read in this Region is repeated. So is a write, of which a Region allows three per second.
+ * Parameter Store. Each Region allows 40 reads per second for the whole account, including clients, so reads are
+ * batched. During an outage, the clients alone may exhaust that quota. A failover must not fail because of that, so
+ * throttled reads in this Region are retried. Writes, which are limited to three per second, are also retried.
  * https://docs.aws.amazon.com/general/latest/gr/ssm.html
  */
 export const parameters: Adapter<Parameters> = (runtime) => {
   const { clock, settings } = runtime;
-  // Clients compete for the same quota, and each of them asks once a second.
+  // Retries quickly, because clients compete for the same quota and each of them polls once a second.
   const eagerly = { clock, maxPauseMs: 200 };
   const client = clientsOf(runtime, (options) => new SSMClient(options));
 
@@ -28,10 +28,10 @@ export const parameters: Adapter<Parameters> = (runtime) => {
     const { Parameters = [], InvalidParameters = [] } = await client(region).send(
       new GetParametersCommand({ Names: [...names] }),
     );
-    // A version is requested as `name:3`. In the answer, `:3` is the selector.
+    // A version is requested as `name:3`. The response returns `:3` as the selector.
     const found = new Map(Parameters.map((each) => [`${given(each.Name, 'a name')}${each.Selector ?? ''}`, each]));
     const isWhole = names.every((name) => found.has(name) || InvalidParameters.includes(name));
-    if (!isWhole) throw new Error('AWS answered without some of the parameters');
+    if (!isWhole) throw new Error('the AWS response is missing some of the parameters');
     return found;
   };
   const read = inBatches(runtime, maxNames, (region: Region, names: readonly string[]) =>
@@ -58,7 +58,7 @@ const viewOf = (parameter: Parameter | undefined): View | undefined => {
   if (!parameter) return undefined;
   const { Value, Version, Type, LastModifiedDate } = parameter;
   if (typeof Value !== 'string' || !Number.isSafeInteger(Version))
-    throw new Error('AWS answered without a value and its version');
+    throw new Error('the AWS response is missing a value or its version');
   return {
     value: Value,
     version: given(Version, 'a version'),

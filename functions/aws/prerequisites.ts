@@ -19,7 +19,10 @@ import { isSecurityGroupIn, readSubnet } from './ec2.ts';
 import { given, unless } from './given.ts';
 import { allItems } from './paginate.ts';
 
-/** Each call has one short attempt, because a dry run may come before an urgent restore. Names are in lower case. */
+/**
+ * Each call makes a single short attempt, because a dry run may precede an urgent restore. Names are converted to lower
+ * case.
+ */
 export const prerequisites: Adapter<Prerequisites> = (runtime) => {
   const client = clientsOf(runtime, (options) => new ElastiCacheClient(options))(runtime.settings.region, 'there');
   const kms = clientsOf(runtime, (options) => new KMSClient(options))(runtime.settings.region, 'there');
@@ -53,7 +56,7 @@ export const prerequisites: Adapter<Prerequisites> = (runtime) => {
 
     keyState: async (KeyId) => {
       const found = await unless('NotFoundException', kms.send(new DescribeKeyCommand({ KeyId })));
-      return found && given(found.KeyMetadata?.KeyState, 'the state of the key');
+      return found && given(found.KeyMetadata?.KeyState, 'a key state');
     },
 
     hasFunction: async (arn) => (await unless('ResourceNotFoundException', lookUp(lambda, arn))) !== undefined,
@@ -61,8 +64,8 @@ export const prerequisites: Adapter<Prerequisites> = (runtime) => {
 };
 
 /**
- * `GetFunction` would show the function's code and environment, and a dry run of `Invoke` needs the permission to call
- * it. These calls only show a few settings.
+ * `GetFunction` would expose the function's code and environment, and a dry run of `Invoke` requires permission to
+ * invoke it. These calls only expose a few settings.
  */
 const lookUp = (lambda: LambdaClient, arn: string): Promise<object> => {
   const parts = arn.split(':');

@@ -9,11 +9,11 @@ import type { Adapter } from '../middleware/runtime.ts';
 import type { Questions } from '../ports.ts';
 import { clientsOf } from './clients.ts';
 
-/** The runs of this Region that wait for people. */
+/** The runs in this Region that are waiting for approval. */
 export const questions: Adapter<Questions> = (runtime) =>
   questionsThrough(clientsOf(runtime, (options) => new SFNClient(options))(runtime.settings.region));
 
-/** The same through a given client, because gdf has its own deadlines. */
+/** Builds the same adapter from an existing client, because gdf uses its own timeouts. */
 export const questionsThrough = (client: SFNClient): Questions => ({
   read: async (executionArn) => {
     const { events = [] } = await client.send(new GetExecutionHistoryCommand({ executionArn, reverseOrder: true }));
@@ -22,7 +22,7 @@ export const questionsThrough = (client: SFNClient): Questions => ({
       .slice(0, waiting)
       .some(({ type }) => /^(Execution|TaskStateExited|TaskFailed|TaskTimedOut)/.test(type ?? ''));
     const { state, token } = Object(Object(parseJson(events[waiting]?.taskScheduledEventDetails?.parameters)).Payload);
-    // Only a step that asks people is given a token.
+    // Only a step that requests approval receives a task token.
     return isOver || typeof token !== 'string' ? undefined : { state, token };
   },
 

@@ -8,7 +8,7 @@ import { clientsOf } from './clients.ts';
 /** SQS. https://docs.aws.amazon.com/AWSSimpleQueueService/latest/APIReference/API_SendMessageBatch.html */
 export const queue: Adapter<Queue> = (runtime) => {
   const { region, queueUrl } = runtime.settings;
-  // Like every other client, this one calls the endpoint of its Region, and no host that a setting names.
+  // Like all other clients, this one calls the regional endpoint, never a host taken from a setting.
   const client = clientsOf(runtime, (options) => new SQSClient({ ...options, useQueueUrlAsEndpoint: false }));
 
   return {
@@ -23,8 +23,8 @@ export const queue: Adapter<Queue> = (runtime) => {
           })),
         }),
       );
-      // SQS answers with status 200 even if it refuses a message.
-      if (refused) throw new Error(`SQS refused a message: ${refused.Message ?? refused.Code}`);
+      // SQS returns status 200 even if it rejects a message.
+      if (refused) throw new Error(`SQS rejected a message: ${refused.Message ?? refused.Code}`);
     },
   };
 };

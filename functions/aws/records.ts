@@ -19,19 +19,19 @@ import { clientsOf } from './clients.ts';
 import { given, isNamed } from './given.ts';
 import { inBatches } from './in-batches.ts';
 
-/** The most names that one listing of a zone looks for. */
+/** The maximum number of names that are looked up in one listing of a zone. */
 const maxNames = 100;
 
 /**
- * Route 53 allows five calls per second for the whole account, and refuses to change a zone while it still applies an
- * earlier change. A refused call is repeated after a random pause, for at most this long.
+ * Route 53 allows five calls per second for the whole account, and rejects a change to a zone while it is still
+ * applying an earlier change. A throttled call is retried after a random delay, within these limits.
  * https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/DNSLimitations.html
  */
 const pace = { maxRetryMs: 8000, maxPauseMs: 2000 };
 
 /**
- * Route 53, whose control plane the SDK finds by this Region's partition. Only a refused call is sent again. After a
- * lost answer, the record must be read first. https://docs.aws.amazon.com/Route53/latest/APIReference/
+ * Route 53. The SDK locates the control plane from this Region's partition. Only throttled calls are retried: after a
+ * lost response, the DNS record must be read first. https://docs.aws.amazon.com/Route53/latest/APIReference/
  */
 export const records: Adapter<Records> = (runtime) => {
   const clients = clientsOf(runtime, (options) => new Route53Client(options));
@@ -47,7 +47,7 @@ export const records: Adapter<Records> = (runtime) => {
   return {
     read: async (zone, name) => (await readTogether(zone, normalizeHost(name)))?.map(recordSet) ?? [],
 
-    // The answer starts at the given name and is in order, so the names that matter are on the first page.
+    // The response is sorted and starts at the given name, so the relevant names are on the first page.
     protected: async (HostedZoneId, StartRecordName) => {
       const { ResourceRecordSetProtections } = await withRetries(() =>
         client().send(new ListResourceRecordSetProtectionsCommand({ HostedZoneId, StartRecordName })),
@@ -76,8 +76,8 @@ type Send = (command: ListResourceRecordSetsCommand) => Promise<ListResourceReco
 type StartAt = Omit<ListResourceRecordSetsCommandInput, 'HostedZoneId' | 'MaxItems'>;
 
 /**
- * All record sets of these names, by name. Route 53 lists a zone in order, 300 sets per page. So one call is usually
- * enough for the names of many datastores.
+ * Reads all record sets for these names, keyed by name. Route 53 lists a zone in sorted order, 300 sets per page, so
+ * one call usually covers many datastores.
  * https://docs.aws.amazon.com/Route53/latest/APIReference/API_ListResourceRecordSets.html
  */
 const readRecordSets = async (
@@ -96,7 +96,10 @@ const readRecordSets = async (
   return found;
 };
 
-/** Where to continue: at the rest of a name that the page cut off, or at the first wanted name after the page. */
+/**
+ * Returns where the listing continues: at the remaining sets of a name that spans pages, or at the first wanted name
+ * after this page.
+ */
 const nextStart = (page: ListResourceRecordSetsCommandOutput, wanted: readonly string[]): StartAt | undefined => {
   const next = normalizeHost(given(page.NextRecordName, 'the next name'));
   const name = wanted.find((each) => orderOf(each) >= orderOf(next));
@@ -109,8 +112,9 @@ const nextStart = (page: ListResourceRecordSetsCommandOutput, wanted: readonly s
 const orderOf = (name: string): string => `${name.split('.').toReversed().join('.')}.`;
 
 /**
- * Why Route 53 refused the batch itself: the record is not what was read, or it is protected. One form of the answer
- * has only the reasons. The SDK names that error `Unknown` and keeps the reasons in `Messages`.
+ * Returns the reason if Route 53 rejected the batch itself, because the DNS record changed since it was read or is
+ * protected. One variant of the response contains only the reasons. The SDK names that error `Unknown` and puts the
+ * reasons in `Messages`.
  */
 const refusalOf = (error: unknown): string | undefined => {
   if (isNamed(error, 'InvalidChangeBatch')) return messageOf(error);
@@ -121,8 +125,8 @@ const refusalOf = (error: unknown): string | undefined => {
 
 const recordSet = (set: ResourceRecordSet): RecordSet => ({
   name: normalizeHost(given(set.Name, 'a name')),
-  // Any other type at the name rules out a CNAME there. Such a record is returned without values and as `routed`, so
-  // that nothing touches it.
+  // A record of any other type prevents a CNAME with the same name. It is returned without values and marked as
+  // `routed`, so that nothing modifies it.
   type: set.Type === 'TXT' ? 'TXT' : 'CNAME',
   ttl: set.TTL ?? 0,
   values: isPlain(set) ? (set.ResourceRecords ?? []).map(({ Value }) => given(Value, 'a value')) : [],

@@ -11,7 +11,7 @@ import { hasEnded } from './executions.ts';
 import { unless } from './given.ts';
 import { readMetricData } from './metric-data.ts';
 
-/** CloudWatch and Step Functions, as game days use them. */
+/** The CloudWatch and Step Functions calls that game days use. */
 export const rehearsal: Adapter<Rehearsal> = (runtime) => {
   const { region, config } = runtime.settings;
   const cloudWatch = clientsOf(runtime, (options) => new CloudWatchClient(options));
@@ -26,7 +26,7 @@ export const rehearsal: Adapter<Rehearsal> = (runtime) => {
       const Dimensions = Object.entries(dimensions).map(([Name, Value]) => ({ Name, Value }));
       const Metric = { Namespace: metrics.namespace, MetricName, Dimensions };
       const queries = [{ Id: 'count', MetricStat: { Metric, Period: 60, Stat: 'Sum' } }];
-      // CloudWatch stores the sum of a minute under the beginning of that minute.
+      // CloudWatch timestamps each minute's sum with the start of that minute.
       const from = new Date(Math.floor(since.getTime() / minuteMs) * minuteMs);
       const points = await readMetricData(cloudWatch(region), { queries, from, to: runtime.clock.now() });
       return (points.get('count') ?? []).reduce((sum, { value }) => sum + value, 0);

@@ -7,7 +7,7 @@ import { journalTable } from './journal-table.ts';
 
 const Item = z.object({ note: RestartNote, revision: z.string() });
 
-/** The note of `Restart`, as one item that is replaced by compare-and-set. */
+/** The record that `Restart` keeps, stored as one item and replaced by compare-and-set. */
 export const restartJournal: Adapter<RestartJournal> = (runtime) => {
   const table = journalTable(runtime);
   return {
@@ -15,7 +15,7 @@ export const restartJournal: Adapter<RestartJournal> = (runtime) => {
     replace: (note, from) =>
       table.change(restartKey, {
         set: '#note = :note, #revision = :revision',
-        // The SDK repeats a write whose answer was lost. The repetition finds its own revision.
+        // The SDK retries a write whose response was lost. The retry then finds its own revision.
         when: `${from === undefined ? 'attribute_not_exists(#revision)' : '#revision = :from'} OR #revision = :revision`,
         values: { note, from, revision: randomUUID() },
       }),

@@ -9,7 +9,7 @@ import { clientsOf } from './clients.ts';
 
 const Answer = z.object({ note: RestartNote });
 
-/** Asks `Restart` by its fixed name, because no other Region knows the name of its journal. */
+/** Invokes `Restart` by its fixed name, because other Regions do not know the name of its journal table. */
 export const restarts: Adapter<Restarts> = (runtime) => {
   const client = clientsOf(runtime, (options) => new LambdaClient(options));
   const FunctionName = namesIn(runtime.settings.config).restart;
@@ -18,7 +18,7 @@ export const restarts: Adapter<Restarts> = (runtime) => {
       attemptOrUnknown(async () => {
         const command = new InvokeCommand({ FunctionName, Payload: JSON.stringify(noteRequest) });
         const { FunctionError, Payload } = await client(region, 'invoke').send(command);
-        if (FunctionError !== undefined) throw new Error(`${FunctionName} failed: read its log`);
+        if (FunctionError !== undefined) throw new Error(`${FunctionName} failed: check its log`);
         return Answer.parse(JSON.parse(Payload?.transformToString() || 'null')).note;
       }),
   };

@@ -15,8 +15,8 @@ import { given, unless } from './given.ts';
 const stoppedWithinMs = 10 * minuteMs;
 
 /**
- * Only its input says which cache an execution restores. The list is eventually consistent, so the status is read again.
- * Its first page has the newest 100, which is more than a configuration has caches.
+ * Only an execution's input identifies the cache that it restores. The list is eventually consistent, so the status is
+ * read again. The first page contains the latest 100 executions, which exceeds the number of caches in a configuration.
  * https://docs.aws.amazon.com/step-functions/latest/apireference/API_ListExecutions.html
  */
 export const restores: Adapter<Restores> = (runtime) => {
@@ -27,7 +27,7 @@ export const restores: Adapter<Restores> = (runtime) => {
       'ExecutionDoesNotExist',
       client(region).send(new DescribeExecutionCommand({ executionArn: arn })),
     );
-    // The other Region may have a later release, which takes more members.
+    // The other Region may run a later release that accepts more members.
     const { data: request } = RestoreRequest.loose().safeParse(parseJson(found?.input));
     if (found?.status !== status || !request || request.dryRun || request.test) return [];
     const startedAt = given(found.startDate, 'a start date').toISOString();

@@ -14,8 +14,8 @@ import { iamToken } from './iam-token.ts';
 const Secret = z.object({ username: z.string().optional(), password: z.string() });
 
 /**
- * A secret is JSON with a password, or only the AUTH token, as Terraform's `secret_string` often has it. A token has no
- * space and no double quote, so broken JSON is never sent to a cache as a password.
+ * A secret is either JSON with a password or a bare AUTH token, which is common with Terraform's `secret_string`. A
+ * token contains no spaces or double quotes, so malformed JSON is never sent to a cache as a password.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateReplicationGroup.html
  */
 const loginIn = (text: string): Credentials | undefined => {
@@ -26,8 +26,8 @@ const loginIn = (text: string): Credentials | undefined => {
 };
 
 /**
- * A login under keys such as `auth_token` or `REDIS_PASSWORD`, if they agree. A secret may hold the passwords of other
- * systems too, so a key such as `token` or `db_password` is never taken.
+ * Finds credentials under keys such as `auth_token` or `REDIS_PASSWORD`, provided that their values agree. A secret may
+ * also contain passwords for other systems, so keys such as `token` or `db_password` are never used.
  */
 const otherwiseSpelled = (json: unknown): Credentials | undefined => {
   const valuesOf = (spelling: RegExp): readonly unknown[] => {
@@ -40,7 +40,10 @@ const otherwiseSpelled = (json: unknown): Credentials | undefined => {
   return Secret.safeParse({ password: passwords[0], ...(users.length > 0 && { username: users[0] }) }).data;
 };
 
-/** Secrets Manager in this Region, or a token that is computed here. Error messages contain nothing of the secret. */
+/**
+ * Reads credentials from Secrets Manager in this Region, or computes an IAM token locally. Error messages never include
+ * any part of the secret.
+ */
 export const secrets: Adapter<Secrets> = (runtime) => {
   const { region, config } = runtime.settings;
   const client = clientsOf(runtime, (options) => new SecretsManagerClient(options));
@@ -61,7 +64,7 @@ export const secrets: Adapter<Secrets> = (runtime) => {
       if (auth === 'none') return undefined;
       if ('secret' in auth) return read(settingFor(auth.secret, { name: `${name}.access.auth.secret`, region }));
 
-      // ElastiCache stores a user's id in lower case, and the name of an IAM user must be the same as its id.
+      // ElastiCache stores user ids in lower case, and an IAM-enabled user's name must equal its id.
       const user = auth.iam.user.toLowerCase();
       const setting = { name: `${name}.replicationGroups`, region: cacheRegion };
       const cache = cluster ?? settingFor(datastore.replicationGroups, setting);
@@ -74,14 +77,14 @@ export const secrets: Adapter<Secrets> = (runtime) => {
 };
 
 /**
- * A login is kept until the clock's next full five minutes. So the functions of all Regions read a changed secret at about
- * the same time, and seldom disagree about the password for long.
+ * Credentials are cached until the next five-minute mark on the clock. The functions in all Regions therefore pick up a
+ * changed secret at about the same time, and rarely use different passwords for long.
  */
 const periodOf = (now: Date): number => Math.floor(now.getTime() / (5 * minuteMs));
 
 /**
- * `secrets` for the periodic checks, which remembers each login that it has read: AWS charges for every read. A read that
- * fails leaves nothing kept. An IAM token costs nothing, and is never kept.
+ * A variant of `secrets` for the periodic checks that caches credentials, because AWS charges for every read. A failed
+ * read clears the cached entry. IAM tokens are free and are never cached.
  */
 export const keepingSecrets: Adapter<Secrets> = (runtime) => {
   const { clock, settings } = runtime;

@@ -4,7 +4,7 @@ import type { Separation } from '../ports.ts';
 import { clientsOf } from './clients.ts';
 
 /**
- * The one call that cannot be undone. This call has a file of its own, so that no other function loads it.
+ * The only call that cannot be undone. It lives in a separate file so that no other function loads it.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_DisassociateGlobalReplicationGroup.html
  */
 export const separation: Adapter<Separation> = (runtime) => {
@@ -14,7 +14,7 @@ export const separation: Adapter<Separation> = (runtime) => {
     separate: async ({ globalReplicationGroupId, replicationGroupId }) => {
       const here = runtime.settings.region;
       await clients(here, 'promotion').send(
-        // The Region and the id both name the member that leaves: this Region's own.
+        // The Region and the id both identify the member to remove, which is the local member.
         new DisassociateGlobalReplicationGroupCommand({
           GlobalReplicationGroupId: globalReplicationGroupId,
           ReplicationGroupRegion: here,

@@ -6,7 +6,7 @@ import { clientsOf } from './clients.ts';
 import { nodeSnapshots } from './kinds/node-snapshots.ts';
 import { serverlessSnapshots } from './kinds/serverless-snapshots.ts';
 
-/** ElastiCache's backups, for each kind of cache. */
+/** ElastiCache snapshots for every kind of cache. */
 export const snapshots: Adapter<Snapshots> = (runtime) => {
   const { region, config } = runtime.settings;
   const client = clientsOf(runtime, (options) => new ElastiCacheClient(options))(region);
@@ -22,9 +22,9 @@ export const snapshots: Adapter<Snapshots> = (runtime) => {
 };
 
 /**
- * Refusals that are not failures. The backup or the copy was begun before, or something else has to end first, such as
- * ElastiCache's own daily backup. The caller waits for the result and asks again. For a file that exists already, AWS
- * documents the message, but not the name of the error.
+ * Errors that are not failures: the snapshot or export has already started, or another operation must finish first,
+ * such as ElastiCache's daily backup. The caller waits for the result and retries. For a file that already exists, AWS
+ * documents the message but not the error name.
  */
 const underWay =
   /^(\w*SnapshotAlreadyExists|Invalid\w*(Snapshot|Group|Cluster|Cache)State)|already contains an object with key/;

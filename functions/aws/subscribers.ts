@@ -5,7 +5,10 @@ import type { Subscribers } from '../ports.ts';
 import { clientsOf } from './clients.ts';
 import { channelsOf, topicsOf } from './topics.ts';
 
-/** The subscriptions of this Region's topics. https://docs.aws.amazon.com/sns/latest/api/API_GetTopicAttributes.html */
+/**
+ * Counts the subscriptions to this Region's topics.
+ * https://docs.aws.amazon.com/sns/latest/api/API_GetTopicAttributes.html
+ */
 export const subscribers: Adapter<Subscribers> = (runtime) => {
   const client = clientsOf(runtime, (options) => new SNSClient(options));
   const confirmed = async (channel: Channel): Promise<number> => {

@@ -13,16 +13,19 @@ import { ended } from '../shared/sentence.ts';
 import { clientsOf } from './clients.ts';
 import { chatForm, compositeTestForm, type Form, pagerForms, plainForm } from './page-forms.ts';
 
-/** The port `Pager`, for pages that are text already. */
+/** The `Pager` port, for pages that have already been rendered as text. */
 type Topics = { readonly [Call in keyof Pager]: (message: Message) => ReturnType<Pager[Call]> };
 
-/** A message for a topic, and why SNS did not take it. */
+/** The result of publishing to one topic, with the error if SNS rejected the message. */
 interface Sent {
   readonly channel: Channel;
   readonly failure?: unknown;
 }
 
-/** SNS, with this Region's topics. They get a page at the same time, so that a failure of one stops no other. */
+/**
+ * Publishes to this Region's SNS topics. A page goes to all topics concurrently, so that one failure does not block the
+ * others.
+ */
 export const topics: Adapter<Topics> = (runtime) => {
   const { region, config } = runtime.settings;
   const client = clientsOf(runtime, (options) => new SNSClient(options));
@@ -51,7 +54,7 @@ export const topics: Adapter<Topics> = (runtime) => {
       const sent = await send(formsOf(message));
       const took = (channel: Channel): boolean =>
         sent.some((each) => each.channel === channel) && !failureOf(sent, channel);
-      // A chat wakes nobody.
+      // A chat message does not open an incident.
       if (!took('plain') && !took(message.pager.opens ? 'pager' : 'chat')) throw failureOf(sent, 'plain');
       const refusal = message.pager.opens && failureOf(sent, 'pager');
       if (refusal) await send(formsOf(notPaged(message, { config, region, reason: describeError(refusal) })));
@@ -77,17 +80,20 @@ export const topics: Adapter<Topics> = (runtime) => {
 const failureOf = (sent: readonly Sent[], channel: Channel): unknown =>
   sent.find((each) => each.channel === channel && each.failure)?.failure;
 
-/** Tells the other topics that the pager's topic did not take a page. The pager gets nothing of it. */
+/**
+ * Builds the notice for the other topics that publishing to the pager topic failed. The notice is not sent to the
+ * pager.
+ */
 export const notPaged = (
   { subject, chat: { thread } }: Message,
   { config, region, reason }: { readonly config: Audience; readonly region: Region; readonly reason: string },
 ): Message => {
   const body = [
-    `The pager probably woke nobody for this page: ${ended(subject)}`,
-    'Call the person who is on call.',
+    `The pager probably did not alert anyone to this page: ${ended(subject)}`,
+    'Contact the on-call engineer.',
     '',
-    ended(`The pager's topic in ${region} did not take it: ${plainLine(reason)}`),
-    print(config, advice`The page is not sent again. Repair the topic, and test it: ${gdf('ready --page')}`),
+    ended(`The pager topic in ${region} did not accept it: ${plainLine(reason)}`),
+    print(config, advice`The page will not be resent. Fix the topic, then test it: ${gdf('ready --page')}`),
     '',
     print(config, advice`Runbook: ${runbookSection('Test the pages')}`),
   ].join('\n');
@@ -101,6 +107,6 @@ export const topicsOf = ({ settings }: Runtime): Readonly<Record<Channel, string
   chat: settings.chatTopicArn,
 });
 
-/** The channels for which this Region has a topic. */
+/** Lists the channels for which this Region has a topic. */
 export const channelsOf = (runtime: Runtime): readonly Channel[] =>
   channels.filter((channel) => topicsOf(runtime)[channel] !== undefined);

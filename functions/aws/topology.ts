@@ -19,10 +19,10 @@ import { readNodeMember } from './kinds/node.ts';
 import { readServerlessMember } from './kinds/serverless.ts';
 import { allItems } from './paginate.ts';
 
-/** ElastiCache's API. https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/ */
+/** The ElastiCache API. https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/ */
 export const topology: Adapter<Topology> = (runtime) => topologyWith(runtime, (region) => profileFor(runtime, region));
 
-/** The same for the witness, which gives its own Region no more time than the other Region. */
+/** A variant for the witness, which gives its own Region the same single short attempt as any other Region. */
 export const topologyAskedOnce: Adapter<Topology> = (runtime) => topologyWith(runtime, () => 'there');
 
 const members = { group: readGroupMember, node: readNodeMember, serverless: readServerlessMember };
@@ -30,14 +30,15 @@ const members = { group: readGroupMember, node: readNodeMember, serverless: read
 const topologyWith = (runtime: Runtime, profileOf: (region: Region) => CallProfile): Topology => {
   const clients = clientsOf(runtime, (options) => new ElastiCacheClient(options));
   const client = (region: Region) => clients(region, profileOf(region));
-  // A run that cannot read its own Region holds. It must not hold only because the runs of other datastores read too.
+  // A run that cannot read its own Region is held. Throttling caused by other datastores' runs must not have that
+  // effect.
   const read = <T>(region: Region, call: () => Promise<T>) =>
     attempt(() => (profileOf(region) === 'here' ? whileThrottled(runtime, call) : call()));
 
   return {
     readGroup: (region, GlobalReplicationGroupId) =>
       read(region, async () => {
-        // Without ShowMemberInfo, the answer has no members.
+        // Without ShowMemberInfo, the response does not include members.
         const groups = await allItems('GlobalReplicationGroups', (Marker) =>
           client(region).send(
             new DescribeGlobalReplicationGroupsCommand({ GlobalReplicationGroupId, ShowMemberInfo: true, Marker }),
@@ -53,7 +54,7 @@ const topologyWith = (runtime: Runtime, profileOf: (region: Region) => CallProfi
     promote: async ({ globalReplicationGroupId, replicationGroupId }) => {
       const here = runtime.settings.region;
       await clients(here, 'promotion').send(
-        // The Region and the id both name the member that shall become the primary.
+        // The Region and the id both identify the member to promote.
         new FailoverGlobalReplicationGroupCommand({
           GlobalReplicationGroupId: globalReplicationGroupId,
           PrimaryRegion: here,

@@ -10,12 +10,12 @@ import { readSettings } from './settings.ts';
 import type { LambdaHandler, Step } from './step.ts';
 import { summary } from './summary.ts';
 
-/** The only place where functions use the machine's own clock. */
+/** The only place where functions use the system clock. */
 const machineClock: Clock = { now: () => new Date(), sleep: async (ms) => setTimeout(ms) };
 
 /**
- * The handler that Lambda calls. The adapters are created in the first invocation, once per container. So a missing
- * setting fails that invocation with a named error. If the import failed instead, only an exit of the runtime would be
+ * Builds the handler that Lambda calls. The adapters are created on the first invocation, once per container, so that a
+ * missing setting fails the invocation with a named error. If the import failed instead, only a runtime exit would be
  * visible.
  */
 export const deployed = <Out>(step: Step<Out>): LambdaHandler<Out> => {
@@ -32,14 +32,14 @@ export const deployed = <Out>(step: Step<Out>): LambdaHandler<Out> => {
   };
 };
 
-/** The configuration this function was deployed with. */
+/** Reads the configuration that this function was deployed with. */
 const deployedConfig = (): Config => {
   const parsed = Config.safeParse(readConfigFile());
   if (!parsed.success) throw new SettingMissing(problems(parsed.error, 'config.json'));
   return parsed.data;
 };
 
-/** The file is at the top of the zip, and this code is in `chunks/`. */
+/** The file is at the root of the zip file, and this code is in `chunks/`. */
 const readConfigFile = (): unknown => {
   try {
     return JSON.parse(readFileSync(new URL('../config.json', import.meta.url), 'utf8'));
@@ -49,7 +49,7 @@ const readConfigFile = (): unknown => {
 };
 
 /**
- * Writes JSON lines to the function's log. Every field goes through `summary`, which removes secrets and control
+ * Writes JSON lines to the function's log. Every field goes through `toLoggable`, which removes secrets and control
  * characters.
  */
 const structuredLog = (service: string): Log => {

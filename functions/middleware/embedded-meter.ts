@@ -3,8 +3,8 @@ import { metrics } from '../contract/names.ts';
 import type { Dimensions, Meter } from '../ports.ts';
 
 /**
- * Writes metrics into the function's own log, in CloudWatch's embedded metric format. So there is no call that could
- * fail or cost money. The values reach CloudWatch a few seconds later than through `PutMetricData`.
+ * Writes metrics to the function's log in the CloudWatch embedded metric format, which avoids an API call that could
+ * fail or cost money. The values reach CloudWatch a few seconds later than with `PutMetricData`.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/CloudWatch_Embedded_Metric_Format_Alarms.html
  */
 export const embeddedMeter = (): Meter => ({
@@ -25,13 +25,12 @@ export const embeddedMeter = (): Meter => ({
 });
 
 /**
- * CloudWatch accepts printable ASCII, at least 1 and at most 1024 characters. The name of an error may contain
- * anything.
+ * CloudWatch accepts 1 to 1024 printable ASCII characters, whereas an error name can contain anything.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/API_Dimension.html
  */
 const dimension = (text: string): string => text.replace(/[^\x21-\x7e]+/g, '-').slice(0, 250) || 'none';
 
-/** Only the given dimensions, because an alarm looks for exactly that set. */
+/** Uses only the given dimensions, because an alarm matches on the exact set. */
 const metricsWith = (dimensions: Dimensions): Metrics => {
   const line = new Metrics({ namespace: metrics.namespace });
   line.clearDefaultDimensions();

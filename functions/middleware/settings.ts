@@ -8,7 +8,7 @@ import { type Settings, variables } from '../contract/settings.ts';
 const ours = Object.values(variables).map((name) => [name, z.string().min(1).optional()] as const);
 const Variables = z.object({ AWS_REGION: Region, ...Object.fromEntries(ours) });
 
-/** Reads the environment once. Throws one `SettingMissing` that lists all problems, each with the variable's name. */
+/** Reads the environment once. Throws a single `SettingMissing` that lists all problems by variable name. */
 export const readSettings = (environment: Readonly<Record<string, string | undefined>>, config: Config): Settings => {
   const parsed = Variables.safeParse(environment);
   if (!parsed.success) throw new SettingMissing(problems(parsed.error, 'environment variable'));
@@ -17,7 +17,7 @@ export const readSettings = (environment: Readonly<Record<string, string | undef
   return { region: parsed.data.AWS_REGION, config, ...Object.fromEntries(named) };
 };
 
-/** The value of a setting that this function cannot work without. */
+/** Returns the value of a setting that this function requires. */
 export const required = (value: string | undefined, variable: string): string => {
   if (value === undefined) throw new SettingMissing(`environment variable ${variable} is not set`);
   return value;

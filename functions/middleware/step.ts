@@ -10,10 +10,7 @@ import { plainMessage } from '../shared/errors.ts';
 import type { Adapter, Runtime } from './runtime.ts';
 import { summary } from './summary.ts';
 
-/**
- * What Lambda says about one invocation, as far as it is used here. Without `getRemainingTimeInMillis` there is no
- * deadline.
- */
+/** The parts of Lambda's context that are used here. Without `getRemainingTimeInMillis`, there is no deadline. */
 export interface LambdaContext {
   readonly awsRequestId: string;
   readonly functionName?: string;
@@ -22,14 +19,14 @@ export interface LambdaContext {
 
 export type LambdaHandler<Out = unknown> = (event: unknown, context: LambdaContext) => Promise<Out>;
 
-/** One invocation of a step. No other invocation has the same `requestId`. */
+/** One invocation of a step. The `requestId` is unique. */
 export interface Invocation {
   readonly requestId: string;
 }
 
-/** A step that is not connected to a runtime yet. */
+/** A step that is not yet connected to a runtime. */
 export interface Step<Out> {
-  /** Creates the adapters once. The handler may then be called any number of times. */
+  /** Creates the adapters once. The returned handler can be called any number of times. */
   readonly inWorld: (runtime: Runtime) => LambdaHandler<Out>;
 }
 
@@ -37,23 +34,24 @@ type Adapters<Slice> = { readonly [Name in keyof Slice]: Adapter<Slice[Name]> };
 type Run<In, Out, Slice> = (ports: Slice, settings: Settings) => (input: In, invocation: Invocation) => Promise<Out>;
 
 /**
- * The one middy stack: checks the payload, runs the step, and logs one line. The factory has no state of its own.
+ * The middy stack that all handlers share. It validates the payload, runs the step and logs one line. The factory is
+ * stateless.
  *
- *     type Used = Pick<Ports, 'topology' | 'journal' | 'clock'>;
+ *     type StepPorts = Pick<Ports, 'topology' | 'journal' | 'clock'>;
  *
  *     export const checkPromotion =
- *       ({ topology, journal, clock }: Used, { region, config }: Settings) =>
+ *       ({ topology, journal, clock }: StepPorts, { region, config }: Settings) =>
  *       async ({ state }: Input, { requestId }: Invocation): Promise<PromotionCheck> => { ... };
  *
  *     export const checkPromotionStep = step(Input, { topology, journal, clock }, checkPromotion);
  *     export const handler = deployed(checkPromotionStep);
  *
- * Import only the adapters that `checkPromotion` needs, so that its function loads no other SDK client: `topology`
- * from `../aws/topology.ts`, `clock` and `log` from `./runtime.ts`, and so on. A test calls `checkPromotion` with
- * fakes, or `checkPromotionStep.inWorld(runtime)`.
+ * Only import the adapters that `checkPromotion` needs, so that its function does not load other SDK clients:
+ * `topology` from `../aws/topology.ts`, `clock` and `log` from `./runtime.ts`, and so on. Tests either call
+ * `checkPromotion` with fakes or use `checkPromotionStep.inWorld(runtime)`.
  *
- * No middleware here may set a response in `onError`: middy would then report success, and Step Functions could neither
- * retry nor catch the failure. An invalid payload fails with `InvalidRequest`, which names each path.
+ * Middleware must never set a response in `onError`. Middy would then report success, and Step Functions could neither
+ * retry nor catch the failure. An invalid payload fails with `InvalidRequest`, which lists each invalid path.
  */
 export const step = <In, Out, Slice extends object>(
   schema: z.ZodType<In>,
@@ -69,21 +67,21 @@ export const step = <In, Out, Slice extends object>(
       .handler(async (event, { awsRequestId }) =>
         failingPlainly(async () => act(parse(schema, event), { requestId: awsRequestId })),
       );
-    // Middy's types ask for Lambda's whole context, but middy reads only `getRemainingTimeInMillis`.
+    // Middy's types require Lambda's whole context, but middy only reads `getRemainingTimeInMillis`.
     return (event, context) => stack(event, context as Context);
   },
 });
 
 /**
- * Middy's early timeout stays off, because it would end the invocation but not the work. The work would be frozen with
- * its container, and could still make a change when the container thaws, perhaps an hour later. Lambda's own timeout
- * kills the process.
+ * Middy's early timeout is disabled, because it would end the invocation without stopping the work. The work would be
+ * frozen with its container and could still make a change when the container thaws, perhaps an hour later. Lambda's
+ * timeout kills the process.
  */
 const leaveItToLambda = 0;
 
 /**
- * The event `{"warmUp": true}` starts a function in advance, because clients will wait for its next invocation, or
- * keeps it awake. If `before` returns a value, middy answers with that value and runs no step.
+ * The event `{"warmUp": true}` keeps a function warm, or starts it ahead of an invocation that clients will be waiting
+ * for. If `before` returns a value, middy responds with that value and skips the step.
  */
 const endingWarmUps: middy.MiddlewareObj = {
   before: ({ event }) => (Object(event).warmUp === true ? 'warm' : undefined),
@@ -98,16 +96,17 @@ const parse = <T>(schema: z.ZodType<T>, event: unknown): T => {
 const wire = <Slice extends object>(adapters: Adapters<Slice>, runtime: Runtime): Slice => {
   const ports: Partial<Slice> = {};
   for (const name in adapters) ports[name] = adapters[name](runtime);
-  // The loop has set every name in `adapters`, and `adapters` has all names of the slice.
+  // The loop has set every name in `adapters`, which has all the names in the slice.
   return ports as Slice;
 };
 
-/** Step Functions keeps 32768 characters of a cause. What people need is at its beginning. */
+/** Step Functions keeps 32768 characters of a cause. The useful part is at the beginning. */
 const maxLength = 4_000;
 
 /**
- * Does the work. If the work fails, the error's message becomes one plain line, because the message may quote text from
- * anywhere and is copied to histories, logs and pages. The same error object is thrown, so that its name and type stay.
+ * Runs the work. If it fails, the error message is sanitised into a single line, because it may quote untrusted text
+ * and is copied to execution histories, logs and pages. The same error object is rethrown, which preserves its name and
+ * type.
  */
 const failingPlainly = async <T>(work: () => Promise<T>): Promise<T> => {
   try {
@@ -123,7 +122,7 @@ const makePlain = (error: Error): void => {
   const message = error.message;
   const plain = shortLine(plainMessage(message), maxLength);
   if (plain === message) return;
-  // The stack begins with the message, and Lambda reports the stack too.
+  // Lambda also reports the stack, which begins with the message.
   const stack = message === '' ? error.stack : error.stack?.split(message).join(plain);
   Object.defineProperty(error, 'message', { value: plain, configurable: true, writable: true });
   if (stack !== undefined) Object.defineProperty(error, 'stack', { value: stack, configurable: true, writable: true });
@@ -139,14 +138,14 @@ interface Request {
 }
 
 /**
- * How many levels of the input and the output are logged. Lines come every minute, and the execution's history has the
- * rest.
+ * The number of levels of the input and output that are logged. Lines are written every minute, and the execution
+ * history has the rest.
  */
 const outerLevels = 2;
 
 /**
- * Logs one structured line per invocation, with the input, the outcome, the reason and the duration, and counts
- * failures. Never sets a response.
+ * Logs one structured line per invocation with the input, outcome, reason and duration, and counts failures. Never sets
+ * a response.
  */
 const logInvocation = ({ clock, meter, log }: Runtime) => {
   const common = ({ event, context, internal }: Request) => ({

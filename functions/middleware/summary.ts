@@ -7,8 +7,9 @@ const maxItems = 20;
 const maxMembers = 50;
 
 /**
- * A copy that is safe to log. Secrets are recognised by their key and redacted, control characters become spaces, and
- * long texts and lists are cut, with their length. Accepts any value, cyclic ones too, and never throws.
+ * Returns a copy that is safe to log. Secrets are recognised by their key and redacted, control characters become
+ * spaces, and long strings and lists are truncated with a note of their length. Accepts any value, including cyclic
+ * ones, and never throws.
  */
 export const summary = (value: unknown, depth = 0): unknown => {
   if (typeof value === 'string') return text(value);
@@ -17,12 +18,12 @@ export const summary = (value: unknown, depth = 0): unknown => {
   if (depth === maxDepth) return '…';
   if (Array.isArray(value)) {
     const head = value.slice(0, maxItems).map((item) => summary(item, depth + 1));
-    return value.length > maxItems ? [...head, `… ${value.length} in all`] : head;
+    return value.length > maxItems ? [...head, `… ${value.length} in total`] : head;
   }
   return summaryOfMembers(value, depth);
 };
 
-/** Limits the number of members, because an object with very many members would make a very long line. */
+/** Limits the number of members, because an object with a huge number of members would produce a very long line. */
 const summaryOfMembers = (value: object, depth: number): object => {
   const members = Object.entries(value);
   const head = members
@@ -31,7 +32,7 @@ const summaryOfMembers = (value: object, depth: number): object => {
       text(key),
       secret.test(key) && member !== undefined ? '[redacted]' : summary(member, depth + 1),
     ]);
-  const cut = members.length > maxMembers ? [['…', `${members.length} members in all`]] : [];
+  const cut = members.length > maxMembers ? [['…', `${members.length} members in total`]] : [];
   return Object.fromEntries([...head, ...cut]);
 };
 

@@ -1,6 +1,6 @@
 import type { HttpHandlerUserInput } from '@smithy/core/protocols';
 
-/** How long one attempt may take, in milliseconds, and how many attempts there are. */
+/** The timeouts for one attempt, in milliseconds, and the maximum number of attempts. */
 export interface Deadlines {
   readonly connectionTimeout: number;
   readonly requestTimeout: number;
@@ -8,8 +8,8 @@ export interface Deadlines {
 }
 
 /**
- * The network layer under every SDK client. This layer creates the SDK's request handler, which must keep the given
- * deadlines.
+ * The network layer below every SDK client. It creates the SDK's request handler, which must enforce the given
+ * timeouts.
  */
 export type Transport = (deadlines: Deadlines) => HttpHandlerUserInput;
 

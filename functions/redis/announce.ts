@@ -7,11 +7,12 @@ import { refusalOrThrow } from '../shared/redis-errors.ts';
 import { readValue } from './garbled-values.ts';
 
 /**
- * Reads the key that names the primary. Given an epoch, writes that epoch unless the key holds one as high. The
- * last counter is always written. Undefined if another shard has the key's slot. Rejects if the connection breaks.
+ * Reads the key that identifies the primary. If given an epoch, writes it unless the key already contains an equal or
+ * higher one. The maximum counter is always written. Returns undefined if another shard owns the key's slot. Rejects if
+ * the connection breaks.
  *
- * The access string allows neither WATCH nor EVAL, so another writer may come between the two commands. `Reconcile`
- * corrects that, and running clients never go back to a lower epoch.
+ * The access string allows neither WATCH nor EVAL, so another writer may intervene between the two commands.
+ * `Reconcile` corrects that, and running clients never go back to a lower epoch.
  */
 export const announceOnShard = async (
   node: CacheConnection,
@@ -28,7 +29,7 @@ export const announceOnShard = async (
 
 const readKey = async (node: CacheConnection): Promise<Announcement | undefined> => {
   try {
-    // Anything can be in the key, and an answer that the caller cannot parse would blind every check.
+    // The key could contain anything, and a response that the caller cannot parse would blind every check.
     const { data: epoch } = Epoch.safeParse(parseEpoch(String(await readValue(node, redisKeys.primary))));
     return epoch ? { epoch } : {};
   } catch (error) {
@@ -37,7 +38,7 @@ const readKey = async (node: CacheConnection): Promise<Announcement | undefined>
   }
 };
 
-/** Whether the key is seen on this shard, whatever it holds. */
+/** Whether the key exists on this shard, regardless of its value. */
 export const holdsAnnouncement = (node: CacheConnection): Promise<boolean> =>
   readValue(node, redisKeys.primary).then(
     (value) => value !== null,

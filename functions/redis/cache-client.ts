@@ -9,19 +9,19 @@ import { ReplyGuard } from './reply-guard.ts';
 import { within } from './within.ts';
 
 /**
- * An ioredis client that does nothing by itself: no retry, no queue, no reconnection, and no command of its own.
- * Credentials are sent as a plain command, so that a refusal is an answer like any other.
+ * Creates an ioredis client with all automatic behaviour disabled: no retries, queueing, reconnection or implicit
+ * commands. Credentials are sent as a plain command, so that a rejection is a normal reply.
  */
 export const cacheClient = (node: Node, { target, deadlineMs }: { target: Target; deadlineMs: number }) => {
   const guard = new ReplyGuard();
   const client = new Redis(optionsOf(node, { target, guard }));
-  // A failed call only says that the connection closed. This event says why.
+  // A failed call only reports that the connection closed. This event provides the cause.
   let why: Error | undefined;
   client.on('error', (error: Error) => {
     why ??= error;
   });
-  // A server with too many clients says so and closes the connection, perhaps before any command was sent. ioredis
-  // drops this message, because it belongs to no command.
+  // A server with too many clients sends an error and closes the connection, possibly before any command is sent.
+  // ioredis drops this message, because it does not belong to a command.
   client.once('connect', () => {
     client.stream.once('data', (chunk: Buffer) => {
       const [, refusal] = full.exec(chunk.toString()) ?? [];
@@ -45,7 +45,7 @@ export const cacheClient = (node: Node, { target, deadlineMs }: { target: Target
   return connection;
 };
 
-/** Commands that are called together leave in one packet. Each packet costs a system call, and a record of TLS. */
+/** Sends commands that are issued together in a single packet. Each packet costs a system call and a TLS record. */
 const sendTogether = (stream: net.Socket): void => {
   stream.cork();
   process.nextTick(() => stream.uncork());
@@ -53,7 +53,7 @@ const sendTogether = (stream: net.Socket): void => {
 
 const optionsOf = ({ host, port, servername }: Node, { target, guard }: { target: Target; guard: ReplyGuard }) => {
   const { tls, ca } = target;
-  // A certificate is checked against a name, never against an IP address.
+  // A certificate is verified against a host name, never against an IP address.
   const secure = tls && { tls: { ...(net.isIP(servername) === 0 && { servername }), secureContext: trusting(ca) } };
   return {
     ...secure,
@@ -67,7 +67,7 @@ const optionsOf = ({ host, port, servername }: Node, { target, guard }: { target
     disableClientInfo: true,
     retryStrategy: null,
     maxRetriesPerRequest: 0,
-    // The caller keeps the deadline, and leaves the function's own work out of it.
+    // The caller enforces the timeout, excluding the time that the function itself spends working.
     connectTimeout: 0,
   } as const;
 };
@@ -75,20 +75,20 @@ const optionsOf = ({ host, port, servername }: Node, { target, guard }: { target
 let trusted: { readonly ca: string | undefined; readonly context: SecureContext } | undefined;
 
 /**
- * Node 24 would add a post-quantum key to each handshake, which costs about half as much CPU time again.
- * These are the usual curves without it.
+ * Node 24 would add a post-quantum key to each handshake, which costs about 50% more CPU time. These are the default
+ * curves without it.
  */
 const ecdhCurve = 'X25519:P-256:P-384:P-521';
 
-/** One context for all connections, because the authorities are read anew for each context. */
+/** All connections share one context, because the certificate authorities are reloaded for each new context. */
 const trusting = (ca: string | undefined): SecureContext => {
   if (!trusted || trusted.ca !== ca) trusted = { ca, context: createSecureContext({ ecdhCurve, ...(ca && { ca }) }) };
   return trusted.context;
 };
 
 /**
- * A copy of the error without the command that failed. ioredis attaches the command, which may be AUTH with its
- * password. The password is also removed from the message, because a server may quote it after any command.
+ * Copies an error without the failed command. ioredis attaches the command, which may be AUTH with its password. The
+ * password is also removed from the message, because a server may quote it in response to any command.
  */
 const withoutSecrets = (
   error: unknown,
@@ -106,8 +106,8 @@ interface Address {
 }
 
 /**
- * How the client connects. Every byte that arrives passes the guard first. If the guard objects, the connection is
- * closed.
+ * The client's connector. Every incoming byte passes through the guard first. If the guard rejects the data, the
+ * connection is closed.
  */
 const guardedConnector = ({ host, port, tls: secure }: Address, guard: ReplyGuard) =>
   class extends AbstractConnector {
@@ -127,13 +127,13 @@ const guardedConnector = ({ host, port, tls: secure }: Address, guard: ReplyGuar
     }
   };
 
-/** How long a closed connection may take to end by itself, in milliseconds. */
+/** How long a closed connection may take to shut down gracefully, in milliseconds. */
 const disconnectTimeoutMs = 1;
 
 const unreadable = (problem: string): Error =>
-  Object.assign(new Error(`what answers there is no cache: ${problem}`), { name: 'UnreadableReply' });
+  Object.assign(new Error(`the server at this address is not a cache: ${problem}`), { name: 'UnreadableReply' });
 
-/** Checks the data before any listener gets it, because a listener may throw at it or buffer it. */
+/** Checks the data before any listener receives it, because a listener may throw on it or buffer it. */
 const watch = (stream: net.Socket, guard: ReplyGuard): void => {
   const push = stream.push.bind(stream);
   stream.push = (chunk: Buffer | null, encoding) => {

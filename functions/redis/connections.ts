@@ -8,29 +8,31 @@ export interface Surroundings {
   readonly clock: Clock;
 }
 
-/** How long each part of a request waits, in milliseconds. The answer comes in time, even if a connection hangs. */
+/**
+ * How long each part of a request waits, in milliseconds. This keeps the response on time even if a connection hangs.
+ */
 const partMs = 2000;
 
-/** How long a part may take together with the function's own work. Lambda ends the function a second later. */
+/** How long a part may take, including the function's own work. Lambda times out the function one second later. */
 const maxPartMs = 4000;
 
-/** The function had too much work to wait for as long as a cache may take. That proves nothing about the cache. */
+/** The function was too busy to wait for as long as a cache may take. This proves nothing about the cache. */
 export class TooSlow extends Error {
   override readonly name = 'TooSlow';
 
   constructor() {
-    super(`the function itself needed more than ${maxPartMs / 1000} s: raise functionMemory in the configuration`);
+    super(`the function itself needed more than ${maxPartMs / 1000} s: increase functionMemory in the configuration`);
   }
 }
 
-/** How many connections begin before the thread turns to the answers again. */
+/** The number of connections that are started before the thread processes responses again. */
 const atOnce = 10;
 
 export type Open = (node: Node, target: Target) => Promise<CacheConnection>;
 
 /**
- * Does one part of a request. Rejects as `inTime` does. Every connection that was opened for it is closed, even if it is
- * established later, so that no connection outlives the request.
+ * Runs one part of a request, and rejects in the same way as `withPartTimeout`. Every connection that the part opens is
+ * closed, even if it is established late, so that no connection outlives the request.
  */
 export const withConnections = async <T>(surroundings: Surroundings, work: (open: Open) => Promise<T>): Promise<T> => {
   const { network } = surroundings;
@@ -39,7 +41,8 @@ export const withConnections = async <T>(surroundings: Surroundings, work: (open
   let nextBatch = Promise.resolve();
   let asked = 0;
   const open: Open = async (node, target) => {
-    // If all began at once, all would end at once: none before the deadline, and each with its memory until then.
+    // If all connections started together, they would all finish together: none before the deadline, and each using
+    // memory until then.
     asked += 1;
     if (asked % atOnce === 0) nextBatch = nextBatch.then(network.thread?.caughtUp);
     await nextBatch;
@@ -62,7 +65,7 @@ export const withConnections = async <T>(surroundings: Surroundings, work: (open
   }
 };
 
-/** Rejects with a `TimeoutError` after `partMs` of waiting, or with `TooSlow` after `maxPartMs` in all. */
+/** Rejects with a `TimeoutError` after `partMs` of waiting, or with `TooSlow` after `maxPartMs` in total. */
 export const inTime = async <T>({ network, clock }: Surroundings, work: Promise<T>): Promise<T> => {
   const done = work.then((value) => ({ value }));
   for (let waitMs = partMs, spentMs = 0; waitMs > 0; ) {
@@ -74,5 +77,5 @@ export const inTime = async <T>({ network, clock }: Surroundings, work: Promise<
     spentMs += sleepMs;
     waitMs += leftMs() - sleepMs;
   }
-  throw Object.assign(new Error('no answer in time'), { name: 'TimeoutError' });
+  throw Object.assign(new Error('no response in time'), { name: 'TimeoutError' });
 };

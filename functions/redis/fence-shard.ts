@@ -5,19 +5,19 @@ import { cacheFailureOf } from '../shared/redis-errors.ts';
 import { replicationOfInfo } from '../shared/replication-info.ts';
 import { readValue } from './garbled-values.ts';
 
-/** How long a mark lives. A mark outlives the longest promotion, and is deleted when the fence is lowered. */
+/** The TTL of a marker. It outlives the longest promotion, and the marker is deleted when the fence is lowered. */
 const markTtlMs = 3_900_000;
-/** How long a mark lives that only measures the replication lag. */
+/** The TTL of a marker that only measures replication lag. */
 const trialTtlMs = 10_000;
 
 interface Order extends Pick<FenceRequest, 'act' | 'mark' | 'count'> {
-  /** For how long writes are held back from now on, in milliseconds. */
+  /** How long to pause writes from now, in milliseconds. */
   readonly leaseMs: number;
 }
 
 /**
- * Does what `FenceCache` is asked for on one shard, through its node, and reports the state of the node afterwards. A
- * refused command changes nothing, and its error code becomes `refusal`. Rejects if the connection breaks.
+ * Performs a `FenceCache` action on one shard's node, and reports the node's state afterwards. A rejected command
+ * changes nothing, and its error code is returned as `refusal`. Rejects if the connection breaks.
  */
 export const fenceShard = async (
   node: CacheConnection,
@@ -29,7 +29,7 @@ export const fenceShard = async (
     node.call('INFO', 'replication'),
     order.count ? node.call('INFO', 'persistence') : '',
     readMark(node, tag, order).catch((error: unknown) => {
-      // While a node loads the data of its new primary, it reports its role, but not the mark.
+      // While a node is loading data from its new primary, it reports its role but cannot read the marker.
       if (order.act !== 'renew' || cacheFailureOf(error).refusal !== 'LOADING') throw error;
       return { marked: false };
     }),
@@ -46,7 +46,7 @@ export const fenceShard = async (
   };
 };
 
-/** Resolves to what the answer has beside the state of the node. */
+/** Resolves to any response members in addition to the node's state. */
 type Act = (
   node: CacheConnection,
   tag: string,
@@ -56,8 +56,8 @@ type Act = (
 const pause = (leaseMs: number) => ['CLIENT', 'PAUSE', leaseMs, 'WRITE'] as const;
 
 /**
- * Runs the commands in one transaction: all or none, and no other client's command in between. Resolves to their
- * replies, or rejects with the first refusal.
+ * Runs the commands in one transaction, atomically and with no other client's commands in between. Resolves to their
+ * replies, or rejects with the first error.
  */
 const together = async (node: CacheConnection, commands: readonly (readonly [string, ...(string | number)[]])[]) => {
   const [, ...answers] = await Promise.all([
@@ -90,7 +90,7 @@ const roleOf = async (node: CacheConnection): Promise<FencedShard['role']> =>
 
 const acts: Readonly<Record<FenceRequest['act'], Act>> = {
   try: async (node, tag, { mark }) => {
-    // If the server queues the command, the login may use it. DISCARD then drops it without any effect.
+    // If the server queues the command, the user has permission to run it. DISCARD then drops it without any effect.
     await Promise.all([node.call('MULTI'), node.call(...pause(1)), node.call('DISCARD')]);
     await node.call('SET', redisKeys.fence(tag, mark), mark, 'PX', trialTtlMs);
   },
@@ -100,8 +100,8 @@ const acts: Readonly<Record<FenceRequest['act'], Act>> = {
   },
 
   renew: async (node, tag, order) => {
-    // Writes that wait on this node are answered with READONLY, so its clients move on. The node's own replication goes
-    // on, too. The mark is not checked, because it cannot be read while the node loads the data of its new primary.
+    // Writes that are waiting on this node get READONLY, so its clients move on, and the node resumes replicating. The
+    // marker is not checked, because it cannot be read while the node is loading data from its new primary.
     if ((await roleOf(node)) === 'slave') await node.call('CLIENT', 'UNPAUSE');
     else if (order.leaseMs > 0 && (await isOurs(node, tag, order))) await node.call(...pause(order.leaseMs));
   },
@@ -116,7 +116,7 @@ const acts: Readonly<Record<FenceRequest['act'], Act>> = {
 
   hold: async (node, tag, order) => {
     if (!(await isOurs(node, tag, order))) return;
-    // A node that somebody has promoted must take writes.
+    // A node that someone has promoted must accept writes.
     if ((await roleOf(node)) !== 'slave') await node.call('CLIENT', 'UNPAUSE');
     else if (order.leaseMs > 0) await node.call(...pause(order.leaseMs));
   },
@@ -129,8 +129,9 @@ const acts: Readonly<Record<FenceRequest['act'], Act>> = {
     const { mark, leaseMs } = order;
     if (leaseMs <= 0 || !(await isOurs(node, tag, order))) return undefined;
     const write = ['SET', redisKeys.fence(tag, mark), pluggedValue(mark), 'PX', markTtlMs] as const;
-    // These calls leave in one packet, and a server ends a packet before it turns to the clients that wait. The count
-    // shows whether one came in between all the same. The last pause holds even if the transaction is refused.
+    // These calls are sent in one packet, and a server finishes a packet before it serves the waiting clients. The
+    // change count shows whether a client got in between anyway. The final pause applies even if the transaction is
+    // rejected.
     const [, [before]] = await Promise.all([
       node.call('CLIENT', 'UNPAUSE'),
       together(node, [['INFO', 'persistence'], write, pause(leaseMs)]),
@@ -144,14 +145,14 @@ const acts: Readonly<Record<FenceRequest['act'], Act>> = {
 const fieldOf = (info: string, name: string): string | undefined =>
   new RegExp(`^${name}:([\\w.-]{1,64})\\r?$`, 'm').exec(info)?.[1];
 
-/** From `INFO persistence`. */
+/** Parses the output of `INFO persistence`. */
 const changesOf = (info: string): Pick<FencedShard, 'changes'> => {
   const count = Number(fieldOf(info, 'rdb_changes_since_last_save'));
   const savedAt = Number(fieldOf(info, 'rdb_last_save_time'));
   return Number.isSafeInteger(count) && Number.isSafeInteger(savedAt) ? { changes: { count, savedAt } } : {};
 };
 
-/** From `INFO server`. Valkey also reports a Redis version, for old clients. */
+/** Parses the output of `INFO server`. Valkey also reports a Redis version, for old clients. */
 const identityOf = (info: string): Pick<FencedShard, 'engine' | 'process'> => {
   const [valkey, redis, process] = ['valkey_version', 'redis_version', 'run_id'].map((name) => fieldOf(info, name));
   const engine = valkey === undefined ? redis && `redis ${redis}` : `valkey ${valkey}`;

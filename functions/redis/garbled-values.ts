@@ -3,31 +3,34 @@ import { cacheFailureOf } from '../shared/redis-errors.ts';
 import { maxValueBytes } from './reply-guard.ts';
 
 /*
- * Applications can put anything into a key that we read. A value that cannot be ours reads as `garbled`, whatever its
- * type or size, so that the rest of the shard is still read and our key is written again.
+ * Applications can write anything to a key that we read. A value that cannot be ours is read as `garbled`, regardless
+ * of its type or size, so that the rest of the shard is still read and our key is rewritten.
  */
 const garbled = '';
 
-/** The value of a key, or null if the key is missing. Rejects if the cache refuses, or the connection breaks. */
+/**
+ * Reads the value of a key, or null if the key is missing. Rejects if the cache returns an error or the connection
+ * breaks.
+ */
 export const readValue = (node: CacheConnection, key: string): Promise<unknown> =>
   node.call('GET', key).catch((error: unknown) => {
     if (cacheFailureOf(error).refusal === 'WRONGTYPE') return garbled;
     throw error;
   });
 
-/** A connection that ends at the beginning of a large value. */
+/** A connection that closes as soon as a large value starts arriving. */
 export interface GuardedConnection extends CacheConnection {
-  /** The key whose value has ended the connection. */
+  /** The key whose value caused the connection to close. */
   readonly largeKey: () => string | undefined;
 }
 
 /**
- * A connection that never receives a large value, because up to 512 MiB would not arrive in time. The connection ends
- * at such a value, and a new one gets the unanswered commands. The server may have executed those already. So no
- * transaction, and no command that must run only once, may be sent together with a GET.
+ * Wraps a connection so that it never receives a large value, because up to 512 MiB would not arrive in time. The
+ * connection is closed when such a value starts, and the unanswered commands are resent on a new one. The server may
+ * already have executed them, so never send a transaction or a non-idempotent command together with a GET.
  *
- * The server copies a value before it answers. That alone may take too long, or exceed its limit for a client's
- * buffer. So the caller keeps `suspects` from one request to the next: the node's keys whose GET got no answer.
+ * The server copies a value before it responds. That alone may take too long or exceed its client buffer limit. The
+ * caller therefore keeps `suspects` between requests, which are the node's keys whose GET got no response.
  */
 export const withoutLargeValues = async (
   connect: () => Promise<GuardedConnection>,
@@ -62,7 +65,7 @@ export const withoutLargeValues = async (
   return { call, close };
 };
 
-/** Only the large keys stay suspects. Other keys are never measured, because an access string may forbid STRLEN. */
+/** Only large keys remain suspects. Other keys are never measured, because an access string may not allow STRLEN. */
 const largeAmong = async (node: CacheConnection, suspects: Set<string>): Promise<ReadonlySet<string>> => {
   const measure = async (key: string): Promise<void> => {
     const bytes = await node.call('STRLEN', key).catch(() => 0);

@@ -2,13 +2,14 @@ import type { Target } from '../contract/touch.ts';
 import type { CacheConnection } from '../middleware/cache-network.ts';
 import { isServerlessHost } from '../shared/host.ts';
 
-/** The error of a server that has too many clients, and then closes the connection. */
+/** The error that a server with too many clients sends before it closes the connection. */
 export const full = /^-?(ERR max number of clients(?: reached)?)/;
 
 /**
- * Sends one command alone, and waits for its answer before any other command. A server with too many clients closes the
- * connection at once, and several writes would break before its error was read. If a node refuses PING, the node is
- * there, and will refuse the next command as well. From a refused AUTH, nothing is kept that could be the password.
+ * Sends a single command and waits for its response before any other command is sent. A server with too many clients
+ * closes the connection immediately, and several writes would fail before its error was read. A node that rejects PING
+ * is still alive, and will reject the next command too. If AUTH is rejected, nothing that could be the password is kept
+ * from the error.
  */
 export const handshake = async (
   connection: Pick<CacheConnection, 'call'>,
@@ -18,11 +19,10 @@ export const handshake = async (
     const { username, password } = credentials;
     await connection.call('AUTH', ...(username === undefined ? [] : [username]), password).catch(redacting(password));
   } else await connection.call('PING').catch(throwUnlessRefused);
-  // In cluster mode, a replica answers reads with MOVED until it gets this command.
-  // https://valkey.io/commands/readonly/
-  // Nobody waits for the answer, because the node reads this before any later command. Between distant Regions, each
-  // answer takes a fifth of a second.
-  // A serverless cache would read from a replica after this command, and so might miss the key that was just written.
+  // In cluster mode, a replica responds to reads with MOVED until it receives this command
+  // (https://valkey.io/commands/readonly/). The response is not awaited, because the node processes this before any
+  // later command, and each round trip between distant Regions takes a fifth of a second. A serverless cache is
+  // skipped, because it would then read from a replica and might miss the key that was just written.
   if (cluster && !isServerlessHost(host)) connection.call('READONLY').catch(() => undefined);
 };
 
@@ -32,16 +32,16 @@ const throwUnlessRefused = (error: unknown): void => {
 };
 
 /**
- * How Redis 5 refuses a login, and how every version refuses a password if the default user has none. The code of these
- * errors is only `ERR`.
+ * Matches the way that Redis 5 rejects credentials, and the way that every version rejects a password if the default
+ * user has none. These errors only have the generic code `ERR`.
  */
 const wrongPassword =
   /^-?ERR (invalid password|Client sent AUTH, but no password|AUTH <password> called without|wrong number of arguments for 'auth')/;
 
 /**
- * A server that does not know AUTH quotes its arguments in the error ("unknown command 'AUTH', with args beginning
- * with: …"), and another kind of server may answer anything. So only the first word of the error is kept, and not even
- * that if the password contains it.
+ * A server that does not support AUTH quotes its arguments in the error ("unknown command 'AUTH', with args beginning
+ * with: …"), and a different kind of server could respond with anything. Only the first word of the error is therefore
+ * kept, and only if the password does not contain it.
  */
 const redacting =
   (password: string) =>
@@ -51,5 +51,5 @@ const redacting =
     const isFull = full.exec(message)?.[1];
     const [word = 'ERR'] = wrongPassword.test(message) ? ['WRONGPASS'] : (/^-?[A-Z][A-Z0-9_]*\b/.exec(message) ?? []);
     const kept = password.includes(word) ? 'ERR' : word;
-    throw Object.assign(new Error(isFull ?? `${kept} the cache refused AUTH`), { name: 'ReplyError' });
+    throw Object.assign(new Error(isFull ?? `${kept} the cache rejected AUTH`), { name: 'ReplyError' });
   };

@@ -1,13 +1,13 @@
-/** A range of hash slots, both ends included. */
+/** An inclusive range of hash slots. */
 export type SlotRange = readonly [first: number, last: number];
 
 /** https://valkey.io/topics/cluster-spec/ */
 export const slotCount = 16_384;
 
-/** The tag of the only shard of a cache without cluster mode. */
+/** The tag of the only shard in a cache with cluster mode disabled. */
 export const onlyTag = '0';
 
-/** CRC16 (XMODEM), with which Redis Cluster maps keys to slots. https://valkey.io/topics/cluster-spec/ */
+/** The CRC16 (XMODEM) checksum that Redis Cluster uses to map keys to slots. https://valkey.io/topics/cluster-spec/ */
 const crc16 = (text: string): number => {
   let crc = 0;
   for (const byte of new TextEncoder().encode(text)) {
@@ -17,18 +17,18 @@ const crc16 = (text: string): number => {
   return crc & 0xffff;
 };
 
-/** The slot of every key that holds `{tag}`. */
+/** Returns the slot of every key that contains `{tag}`. */
 export const slotOf = (tag: string): number => crc16(tag) % slotCount;
 
-/** The slots of the tags 0, 1, 2, …, as far as they were needed. Each of 500 shards tries about 500 tags. */
+/** Caches the slots of the tags 0, 1, 2, … as they are needed. Each of 500 shards tries about 500 tags. */
 const slots: number[] = [];
 
 /**
- * The first of the tags 0, 1, 2, … whose slot is in one of the ranges. The tag depends on the ranges alone, so every
- * Region uses the same key for a shard.
+ * Returns the first of the tags 0, 1, 2, … whose slot is in one of the ranges. The tag only depends on the ranges, so
+ * every Region uses the same key for a shard.
  */
 export const tagFor = (ranges: readonly SlotRange[]): string | undefined => {
-  // 2^17 numbers reach every slot several times; a shard without slots has no tag.
+  // 2^17 numbers cover every slot several times. A shard without slots has no tag.
   for (let number = 0; number < 131_072; number += 1) {
     slots[number] ??= slotOf(String(number));
     const slot = slots[number] ?? 0;

@@ -8,12 +8,12 @@ import { entryOf, type Shard, shardsOf } from './shards.ts';
 
 export type { Surroundings } from './connections.ts';
 
-/** The result on one shard. Without a tag: why the shards could not be reached. */
+/** The result for one shard. A result without a tag explains why the shards could not be reached. */
 interface ShardResult<T> {
   readonly tag?: string;
   readonly value?: T;
   readonly failure?: CacheFailure;
-  /** The first refusal whose error code does not name its cause, if the work went on after it. */
+  /** The first rejection whose error code does not identify its cause, if the work continued afterwards. */
   readonly denial?: CacheFailure | undefined;
 }
 
@@ -23,10 +23,15 @@ interface Results<T> {
   readonly cutShort?: CutShort;
 }
 
-/** `codeOf` gives the error code of a refused command, and keeps the server's words for the answer's `detail`. */
+/**
+ * `codeOf` returns the error code of a rejected command, and saves the server's message for the response's `detail`.
+ */
 type Act<T> = (node: CacheConnection, tag: string, codeOf: typeof refusalOrThrow) => Promise<T>;
 
-/** Does the same on each shard of a cache, side by side. If the time ends, what is done by then counts. Never rejects. */
+/**
+ * Runs the same action on every shard of a cache concurrently. If time runs out, the results so far are returned. Never
+ * rejects.
+ */
 export const onEveryShard = async <T>(surroundings: Surroundings, target: Target, act: Act<T>): Promise<Results<T>> => {
   let listed: readonly Shard[] = [];
   const done = new Map<Shard, ShardResult<T>>();
@@ -34,8 +39,9 @@ export const onEveryShard = async <T>(surroundings: Surroundings, target: Target
     const results = await withConnections(surroundings, async (open) => {
       const entry = await open(entryOf(target), target);
       const shards = await shardsOf(target, entry);
-      // In cluster mode, the cache has just listed its shards, which counts as an answer. Otherwise it has only answered
-      // PING or AUTH, which does not count: if no command after that is answered, no client is served.
+      // In cluster mode, the cache has just listed its shards, which counts as a response. Otherwise it has only
+      // responded to PING or AUTH, which does not count: if it does not respond to any later command, it is not serving
+      // clients.
       if (target.cluster) listed = shards;
       return await Promise.all(
         shards.map(async (shard) => {
@@ -72,20 +78,20 @@ const onShard = async <T>(
   };
   try {
     const connection = target.cluster ? await open(node, target) : entry;
-    // Lambda allows 1,024 open files, and both caches of a request may have 500 shards.
+    // Lambda allows 1,024 open files, and each of a request's two caches may have 500 shards.
     return { tag, value: await act(connection, tag, codeOf).finally(connection.close), denial };
   } catch (error) {
     return { tag, failure: cacheFailureOf(error) };
   }
 };
 
-/** `alive` if anything answered. `unreachable` only if no shard could be reached. */
+/** Returns `alive` if any shard responded, and `unreachable` only if no shard could be reached. */
 const reachOf = (results: readonly ShardResult<unknown>[]): Reach => {
   if (results.some(({ failure }) => !failure || failure.reach === 'alive')) return 'alive';
   return results.every(({ failure }) => failure?.reach === 'unreachable') ? 'unreachable' : 'unknown';
 };
 
-/** What failed, in words. Shards that failed alike are named together. */
+/** Describes the failures. Shards that failed in the same way are listed together. */
 export const detailOf = (results: readonly ShardResult<unknown>[]): { detail?: string } => {
   const failed = results.flatMap(({ tag, denial, failure = denial }) =>
     failure ? [{ tag, why: failure.detail }] : [],

@@ -11,29 +11,32 @@ import { readValue } from './garbled-values.ts';
 
 const canaryTtlMs = minuteMs;
 
-/** What to do on a shard besides reading. */
+/** The actions to perform on a shard in addition to reading it. */
 export interface Task {
   readonly beat: boolean;
   readonly canary: boolean;
   readonly count?: boolean | undefined;
-  /** Leave the heartbeat out of `keys`. */
+  /** Excludes the heartbeat from `keys`. */
   readonly omitsHeartbeat?: boolean;
   readonly announce?: 'read' | Epoch | undefined;
-  /** Unique to this request and this part of it, so that two requests at once never read each other's canary. */
+  /** Unique to this part of this request, so that concurrent requests never read each other's canary. */
   readonly token: string;
   readonly now: () => Date;
 }
 
 /**
- * Reads one shard through its node, with all commands at once. If a command is refused, its result is left out, and its
- * error code becomes `refusal`. Rejects if the connection breaks.
+ * Reads one shard through its node, sending all commands together. If a command is rejected, its result is omitted and
+ * its error code is returned as `refusal`. Rejects if the connection breaks.
  */
 export const readShard = async (
   node: CacheConnection,
   { tag, task, codeOf = refusalOrThrow }: { tag: string; task: Task; codeOf?: typeof refusalOrThrow },
 ): Promise<ShardReading> => {
   const refusals: string[] = [];
-  /** Undefined if the server refused. If several commands are refused, the refusal of a write is reported. */
+  /**
+   * Resolves to undefined if the server rejects the command. If several commands are rejected, a rejected write is the
+   * one that is reported.
+   */
   const answerOf = <T>(work: Promise<T>, kind: 'read' | 'write' = 'read'): Promise<T | undefined> =>
     work.catch((error: unknown) => {
       if (kind === 'write') refusals.unshift(codeOf(error));
@@ -61,7 +64,7 @@ export const readShard = async (
   const databases = databasesIn(keyspace);
   const inOthers = databases.reduce((sum, each) => sum + (each.number === 0 ? 0 : each.keys), 0);
   const omitted = task.omitsHeartbeat && typeof value === 'string' ? 1 : 0;
-  // A serverless cache has keys, and lists no database.
+  // A serverless cache has keys, but does not list any databases.
   const showsExpiry = typeof keyspace === 'string' && (databases.length > 0 || !keys);
   return {
     shard: tag,
@@ -76,12 +79,15 @@ export const readShard = async (
   };
 };
 
-/** The most keys of a shard without data: the heartbeat, ElastiCache's timestamp, and the key that names the primary. */
+/**
+ * The most keys that a shard without client data can have: the heartbeat, ElastiCache's timestamp and the key that
+ * identifies the primary.
+ */
 const maxOwnKeys = 3;
 
 /**
- * Only with so few keys does it matter whose they are. The key that names the primary is left out whatever the
- * configuration says, because a restore or an earlier configuration may have brought it.
+ * Key ownership only matters when there are this few keys. The key that identifies the primary is excluded regardless
+ * of the configuration, because it may have come from a restore or an earlier configuration.
  */
 const countOf = async (
   node: CacheConnection,
@@ -95,7 +101,7 @@ const countOf = async (
 /** ElastiCache adds this key to clusters: https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Clusters.Create.html */
 const timestampKey = 'ElastiCacheMasterReplicationTimestamp';
 
-/** False if the key cannot be read: an access string or another hash slot may forbid that, and the shard is still fine. */
+/** False if the key cannot be read. The access string or its hash slot may prevent that on a healthy shard. */
 const isAbsent = (node: CacheConnection, key: string): Promise<boolean> =>
   node.call('GET', key).then(
     (value) => value === null,
@@ -103,8 +109,8 @@ const isAbsent = (node: CacheConnection, key: string): Promise<boolean> =>
   );
 
 /**
- * True if the value that was written was read back. The key is deleted at once, so that only the users' keys are
- * counted: a replica whose primary is gone would keep an expired key. If the deletion is refused, the key expires.
+ * Returns true if the written value was read back. The key is deleted immediately so that only user keys are counted,
+ * because a replica whose primary is gone would keep an expired key. If the deletion is rejected, the key expires.
  */
 export const writeCanary = async (
   node: CacheConnection,
@@ -127,8 +133,8 @@ interface Database {
 }
 
 /**
- * What `INFO keyspace` says about each database. A database without keys is not listed. Our own keys are in database 0,
- * and `DBSIZE` counts only that one. Without cluster mode, clients may keep theirs in another one.
+ * Parses each database's statistics from `INFO keyspace`, which omits empty databases. Our keys are in database 0, and
+ * `DBSIZE` only counts that database. With cluster mode disabled, clients may use a different one.
  */
 const databasesIn = (info: unknown): readonly Database[] =>
   [...(typeof info === 'string' ? info : '').matchAll(listed)].map((found) => {
@@ -145,26 +151,32 @@ const expiryOf = (databases: readonly Database[]): Pick<ShardReading, 'expiring'
 };
 
 /**
- * Reading and writing the heartbeat need not be atomic: if `Probe` and `VerifyCutover` write at the same time, the count
- * still grows. The heartbeat never expires: a full cache evicts keys that expire (`volatile-lru` is ElastiCache's
- * default), and without its heartbeat it would look as if it had lost all keys.
+ * Reading and writing the heartbeat does not need to be atomic: if `Probe` and `VerifyCutover` write at the same time,
+ * the count still increases. The heartbeat never expires, because a full cache evicts expiring keys (`volatile-lru` is
+ * ElastiCache's default), and without its heartbeat the cache would appear to have lost all keys.
  */
 const beat = (node: CacheConnection, { tag, count, now }: { tag: string; count: number; now: Date }) =>
   node.call('SET', redisKeys.heartbeat(tag), JSON.stringify({ writtenAt: now.getTime(), count: count + 1 }));
 
-/** No heartbeat of ours has a later time, as Unix time in milliseconds. No Region's clock is a day ahead of another's. */
+/**
+ * The latest plausible time for one of our heartbeats, as a Unix timestamp in milliseconds. No Region's clock is a day
+ * ahead of another's.
+ */
 const latestAt = (now: Date): number => now.getTime() + dayMs;
 
-/** Heartbeats are seconds apart, so no count of ours overtakes the clock's seconds. */
+/** Heartbeats are seconds apart, so our count can never exceed the clock's time in seconds. */
 const highestCountAt = (now: Date): number => latestAt(now) / 1000;
 
-/** A count that falls by more than half shows a loss of keys (`lossOfKeys`). A heartbeat that was overwritten is no loss. */
+/**
+ * A count that drops by more than half indicates lost keys (see `recordKeyLoss`). An overwritten heartbeat must not
+ * look like that.
+ */
 const countAfterGarbled = (now: Date): number => Math.ceil(highestCountAt(now) / 2);
 
-/** Any other value comes neither from a server's count nor from us, and the caller would not accept it. */
+/** Any other value is neither a server's count nor ours, and the caller would reject it. */
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 0;
 
-/** Undefined for any value that this project did not write. */
+/** Returns undefined for any value that this project did not write. */
 const parseHeartbeat = (value: unknown, now: Date): ShardReading['heartbeat'] => {
   const { writtenAt, count } = Object(parseJson(String(value)));
   const isOurs = isCount(writtenAt) && writtenAt < latestAt(now) && isCount(count) && count <= highestCountAt(now);

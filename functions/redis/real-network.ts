@@ -8,13 +8,13 @@ import { type GuardedConnection, withoutLargeValues } from './garbled-values.ts'
 import { handshake } from './handshake.ts';
 import { realThread, within } from './within.ts';
 
-/** The deadline of each single operation, and the name servers to ask. Default: the machine's own name servers. */
+/** The timeout for each operation, and the name servers to query. Defaults to the system's name servers. */
 interface NetworkOptions {
   readonly deadlineMs: number;
   readonly nameServers?: readonly string[];
 }
 
-/** The network of deployed functions: real sockets, the Redis client and the resolver. */
+/** Creates the network for deployed functions, with real sockets, the Redis client and the resolver. */
 export const networkWith = ({ deadlineMs, nameServers }: NetworkOptions): CacheNetwork => {
   const resolve = <T>(ask: (resolver: Resolver) => Promise<T>): Promise<T> => {
     const resolver = new Resolver({ timeout: deadlineMs, tries: 1 });
@@ -53,15 +53,12 @@ export const networkWith = ({ deadlineMs, nameServers }: NetworkOptions): CacheN
 
     cname: (name) => resolve((resolver) => resolver.resolveCname(name)),
 
-    // One TXT value may arrive in several pieces.
+    // A TXT value may arrive in several chunks.
     txt: async (name) => (await resolve((resolver) => resolver.resolveTxt(name))).map((pieces) => pieces.join('')),
   };
 };
 
 export const realNetwork = networkWith({ deadlineMs: 1000 });
 
-/**
- * Only functions in the network of the caches may import this file, because it makes them load the Redis
- * client.
- */
+/** Only the functions in the caches' VPC may import this file, because it loads the Redis client. */
 export const cacheNetwork: Adapter<CacheNetwork> = (runtime) => runtime.network ?? realNetwork;

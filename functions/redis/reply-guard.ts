@@ -1,45 +1,45 @@
 /**
- * Far more than any answer to our commands needs. The largest is the list of slots of 500 shards, each in several
- * ranges, with all replicas.
+ * Far more than any reply to our commands needs. The largest is the slot list for 500 shards, each with several ranges
+ * and all of its replicas.
  */
 const maxBytes = 16 * 2 ** 20;
-/** Far more than any value that we write, and little enough for 500 shards at once. */
+/** Far more than any value that we write, but small enough for 500 shards at once. */
 export const maxValueBytes = 64 * 1024;
 const maxItems = 1_000_000;
 const maxDepth = 8;
 const maxLineBytes = 64 * 1024;
-/** Enough for a length or a number with its line end. In other lines, only the first byte is checked. */
+/** Enough for a length or a number with its line ending. In other lines, only the first byte is checked. */
 const maxHeadBytes = 32;
 /** Simple string, error, integer, bulk string, array. https://valkey.io/topics/protocol/ */
 const types = '+-:$*';
 
-/** Why bytes must not reach the client. The text does not quote those bytes. */
+/** The reason why data must not reach the client. The text never quotes that data. */
 export type Problem = string;
 
 /**
- * Checks everything that one connection receives. Only RESP2 may pass, only in the sizes of a cache's answers, and only
- * as the answer to a command. The client needs this protection, because it reserves memory for any length that a header
- * announces. At a push message, or an answer without a command, the client throws an error that nobody can catch. So a
- * few bytes from whatever listens there could end the whole function.
+ * Validates everything that one connection receives. Data is only let through if it is RESP2, has a plausible size for
+ * a cache reply, and is the reply to a command. The client needs this protection because it allocates memory for any
+ * length that a header announces. It also throws an uncatchable error on a push message or an unsolicited reply. A few
+ * bytes from whatever is listening on the port could otherwise crash the whole function.
  */
 export class ReplyGuard {
   #asked = 0;
   #answered = 0;
   #bytes = 0;
   #items = 0;
-  /** The beginning of the line that is not complete yet, and the length of that line. */
+  /** The start of the current incomplete line, and that line's length. */
   #line = '';
   #length = 0;
-  /** A carriage return has arrived. Only a line feed may follow. */
+  /** A carriage return has arrived, so only a line feed may follow. */
   #feedDue = false;
   /**
-   * How many bytes of a bulk string are still missing. Undefined outside of a bulk string. After the last byte, the
-   * line end must follow at once.
+   * The number of bytes remaining in a bulk string. Undefined outside a bulk string. The line ending must immediately
+   * follow the last byte.
    */
   #textLeft: number | undefined;
-  /** How many items each incomplete array still lacks, outermost array first. */
+  /** The number of items remaining in each incomplete array, outermost first. */
   readonly #lists: number[] = [];
-  /** The key of each GET, by the number of the command. */
+  /** The key of each GET, by command number. */
   readonly #keys = new Map<number, string>();
   #largeKey: string | undefined;
 
@@ -49,20 +49,22 @@ export class ReplyGuard {
     this.#asked += 1;
   }
 
-  /** The key whose value has begun to arrive, and is too large to be ours. No more bytes may pass then. */
+  /**
+   * The key whose value has started to arrive and is too large to be ours. No more data may be let through after that.
+   */
   get largeKey(): string | undefined {
     return this.#largeKey;
   }
 
-  /** Undefined if the bytes may pass. After a problem, no more bytes may pass. */
+  /** Returns undefined if the data may be let through. After a violation, no more data may be let through. */
   check(chunk: Buffer): Problem | undefined {
     this.#bytes += chunk.length;
-    if (this.#bytes > maxBytes) return 'it said more than any answer takes';
+    if (this.#bytes > maxBytes) return 'it sent more data than any valid reply';
     for (let at = 0; at < chunk.length; ) {
       const text = this.#feedDue ? 0 : Math.min(this.#textLeft ?? 0, chunk.length - at);
       if (text > 0) this.#textLeft = (this.#textLeft ?? 0) - text;
       const start = at + text;
-      // The client acts on a carriage return alone, so this check must do the same.
+      // The client acts on a carriage return by itself, so this check must do the same.
       const end = this.#feedDue ? start + 1 : chunk.indexOf('\r', start) + 1 || chunk.length;
       const problem = start < chunk.length ? this.#add(chunk.toString('latin1', start, end)) : undefined;
       if (problem !== undefined) return problem;
@@ -72,15 +74,15 @@ export class ReplyGuard {
   }
 
   /**
-   * Adds a piece of a line. A piece may be a single byte. Nothing is read twice, and only as much is kept as is needed
-   * at the end of the line.
+   * Adds a fragment of a line, which may be a single byte. Nothing is read twice, and only the part that is needed at
+   * the end of the line is kept.
    */
   #add(piece: string): Problem | undefined {
     const isFeed = this.#feedDue;
     this.#feedDue = piece.endsWith('\r');
     if (isFeed && piece === '\n') return undefined;
     this.#length += piece.length;
-    if (isFeed || piece.includes('\n') || this.#length > maxLineBytes) return 'a line did not end where it must';
+    if (isFeed || piece.includes('\n') || this.#length > maxLineBytes) return 'a line was not terminated correctly';
     this.#line = `${this.#line}${piece}`.slice(0, maxHeadBytes);
     const isInText = this.#textLeft !== undefined;
     const problem = isInText ? this.#endText() : this.#begin(this.#line.charAt(0));
@@ -92,33 +94,33 @@ export class ReplyGuard {
   }
 
   #endText(): Problem | undefined {
-    return this.#line === '\r' ? undefined : 'a text did not end where it said';
+    return this.#line === '\r' ? undefined : 'a string did not match its declared length';
   }
 
-  /** Checks a line at its first byte already, because the client takes some values for complete before they are. */
+  /** Checks a line as soon as its first byte arrives, because the client treats some values as complete too early. */
   #begin(type: string): Problem | undefined {
     if (!types.includes(type)) return 'it does not speak RESP2';
     const isAsked = this.#lists.length > 0 || this.#answered < this.#asked;
-    return isAsked || this.#isUnasked(type) ? undefined : 'it answered what nobody asked';
+    return isAsked || this.#isUnasked(type) ? undefined : 'it sent an unsolicited reply';
   }
 
-  /** A server that refuses a connection says so before it gets a command. The client drops this error. */
+  /** A server that rejects a connection sends an error before it receives any command. The client drops this error. */
   #isUnasked(type: string): boolean {
     return type === '-' && this.#asked === 0;
   }
 
   #read(type: string, rest: string): Problem | undefined {
     if (this.#isUnasked(type)) return undefined;
-    if (type === ':' && !/^[+-]?\d{1,19}$/.test(rest)) return 'a number is none';
+    if (type === ':' && !/^[+-]?\d{1,19}$/.test(rest)) return 'it sent an invalid number';
     if (type !== '*' && type !== '$') return this.#complete();
-    if (!/^(-1|\d{1,10})$/.test(rest)) return 'a length is none';
+    if (!/^(-1|\d{1,10})$/.test(rest)) return 'it sent an invalid length';
     return type === '*' ? this.#startList(Number(rest)) : this.#startText(Number(rest));
   }
 
   #startList(length: number): Problem | undefined {
     this.#items += length;
-    if (this.#items > maxItems) return 'it announced more items than any answer has';
-    if (this.#lists.length === maxDepth) return 'its lists are nested too deep';
+    if (this.#items > maxItems) return 'it declared more items than any valid reply has';
+    if (this.#lists.length === maxDepth) return 'its arrays are nested too deeply';
     if (length <= 0) return this.#complete();
     this.#lists.push(length);
     return undefined;
@@ -126,14 +128,16 @@ export class ReplyGuard {
 
   #startText(length: number): Problem | undefined {
     if (length > maxValueBytes && this.#lists.length === 0) this.#largeKey ??= this.#keys.get(this.#answered);
-    if (length > maxBytes && this.#largeKey === undefined) return 'it announced more text than any answer has';
+    if (length > maxBytes && this.#largeKey === undefined)
+      return 'it declared a longer string than any valid reply has';
     if (length < 0) return this.#complete();
     this.#textLeft = length;
     return undefined;
   }
 
   /**
-   * One value is complete. It may be the last item of its array, and that array the last item of the array around it.
+   * Completes one value. It may be the last item in its array, which in turn may be the last item in the enclosing
+   * array.
    */
   #complete(): undefined {
     this.#textLeft = undefined;

@@ -9,12 +9,12 @@ export interface Shard {
   readonly node: Node;
 }
 
-/** The node at a target's address. */
+/** Returns the node at a target's address. */
 export const entryOf = ({ host, port }: Target): Node => ({ host, port, servername: host });
 
 /**
- * Every shard of a target. Without cluster mode, the entry node is the only one. With cluster mode, the entry node
- * lists the others. Their certificates are checked against the entry's name, which covers them all.
+ * Lists every shard of a target. With cluster mode disabled, the entry node is the only one. In cluster mode, the entry
+ * node lists the others. Their certificates are verified against the entry node's name, which they all cover.
  */
 export const shardsOf = async (target: Target, entry: CacheConnection): Promise<readonly Shard[]> => {
   const node = entryOf(target);
@@ -22,14 +22,15 @@ export const shardsOf = async (target: Target, entry: CacheConnection): Promise<
 
   const shards = new Map<string, { node: Node; ranges: SlotRange[] }>();
   for (const { first, last, host, port } of slotsIn(await entry.call('CLUSTER', 'SLOTS'))) {
-    // A node that does not know its own address leaves it out. Only the node that was asked does so.
+    // A node that does not know its own address omits it. This only applies to the node that was queried.
     const own = { host: host || node.host, port, servername: node.servername };
     const shard = shards.get(`${own.host}:${port}`) ?? { node: own, ranges: [] };
     shard.ranges.push([first, last]);
     shards.set(`${own.host}:${port}`, shard);
   }
-  if (shards.size === 0) throw new Error('CLUSTER SLOTS named no shard');
-  if (shards.size > maxShards) throw new Error(`CLUSTER SLOTS named ${shards.size} shards, at most ${maxShards} exist`);
+  if (shards.size === 0) throw new Error('CLUSTER SLOTS returned no shards');
+  if (shards.size > maxShards)
+    throw new Error(`CLUSTER SLOTS returned ${shards.size} shards, but the maximum is ${maxShards}`);
 
   return [...shards.values()]
     .map(({ node, ranges }) => ({ node, tag: tagFor(ranges) ?? `no slots of ${node.host}` }))
@@ -37,7 +38,7 @@ export const shardsOf = async (target: Target, entry: CacheConnection): Promise<
 };
 
 /**
- * A cluster has at most 500 nodes, and each may be a shard of its own.
+ * A cluster has at most 500 nodes, each of which may be a separate shard.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/quota-limits.html
  */
 const maxShards = 500;
@@ -54,13 +55,13 @@ interface SlotsOfNode {
 
 /** Each entry is `[first, last, [host, port, …], replicas…]`. https://valkey.io/commands/cluster-slots/ */
 const slotsIn = (answer: unknown): readonly SlotsOfNode[] => {
-  if (!Array.isArray(answer)) throw new Error('CLUSTER SLOTS answered no list');
+  if (!Array.isArray(answer)) throw new Error('CLUSTER SLOTS did not return a list');
   return answer.map((entry: unknown) => {
     const [first, last, primary] = Array.isArray(entry) ? entry : [];
     const [host, port] = Array.isArray(primary) ? primary : [];
-    // A range without slots would make `tagFor` search in vain for each shard, while everything else waits.
+    // An empty range would make `tagFor` run a full, fruitless search for each shard while everything else waits.
     if (!isWithin(first, slotCount - 1) || !isWithin(last, slotCount - 1) || first > last || !isWithin(port, 65_535))
-      throw new Error('CLUSTER SLOTS answered a shard without slots or port');
+      throw new Error('CLUSTER SLOTS returned a shard without slots or a port');
     return { first, last, port, host: typeof host === 'string' && host !== '?' ? host : '' };
   });
 };

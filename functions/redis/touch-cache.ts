@@ -6,7 +6,7 @@ import { detailOf, onEveryShard, type Surroundings } from './on-every-shard.ts';
 import type { Task } from './read-shard.ts';
 import { readShard, writeCanary } from './read-shard.ts';
 
-/** Reads every shard of this Region's own cache. Never rejects. */
+/** Reads every shard of the local cache. Never rejects. */
 export const touchLocal = async (
   surroundings: Surroundings,
   { target, task }: { target: Target; task: Task },
@@ -23,7 +23,7 @@ export const touchLocal = async (
   };
 };
 
-/** A shard that could not be read. At most its refusal is known. */
+/** The reading for a shard that could not be read. At most its error code is known. */
 const notSeen = (shard: string, failure: CacheFailure | undefined): ShardReading => ({
   shard,
   role: 'unknown',
@@ -52,13 +52,11 @@ export const touchRemote = async (
   };
 };
 
-/**
- * NXDOMAIN, and an answer without data. Any other failure proves nothing, in particular SERVFAIL and a missing answer.
- */
+/** NXDOMAIN and an empty answer. Any other failure proves nothing, in particular SERVFAIL or a timeout. */
 const absentCodes: readonly unknown[] = ['ENOTFOUND', 'ENODATA'];
 
 /**
- * Asks for the CNAME and the TXT record of a name at once. `absent` is a positive answer: neither exists. Never
+ * Queries a name's CNAME and TXT records concurrently. `absent` is a definite answer that neither exists. Never
  * rejects.
  */
 export const resolveName = async (surroundings: Surroundings, name: string): Promise<Resolved> => {

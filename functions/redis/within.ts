@@ -7,12 +7,12 @@ export const realThread: Thread = {
   caughtUp: () => setImmediate(),
 };
 
-/** Less work than this within a deadline is normal, and is not made up for. In milliseconds. */
+/** Less work than this during a timeout is normal, and is not compensated for. In milliseconds. */
 const usualWorkMs = 100;
 
 /**
- * Starts to watch a wait of `ms`. When that time has passed, the returned function says how much is left to wait.
- * Time in which the thread worked does not count, because an answer may have arrived and not been read yet.
+ * Starts tracking a wait of `ms`. Once that time has passed, the returned function reports how much longer to wait.
+ * Time that the thread spent working does not count, because a response may have arrived without being read yet.
  */
 export const watchWait = (thread: Thread | undefined, ms: number): (() => number) => {
   const before = thread?.workedMs() ?? 0;
@@ -22,14 +22,17 @@ export const watchWait = (thread: Thread | undefined, ms: number): (() => number
   };
 };
 
-/** Rejects with a `TimeoutError` that names `what` after `ms` milliseconds of waiting. The work itself goes on. */
+/**
+ * Rejects with a `TimeoutError` that mentions `what` after `ms` milliseconds of waiting. The work itself is not
+ * cancelled.
+ */
 export const within = async <T>(ms: number, what: string, work: Promise<T>): Promise<T> => {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
     const wait = (waitMs: number): void => {
       const leftMs = watchWait(realThread, waitMs);
       if (waitMs > 0) timer = setTimeout(() => wait(leftMs()), waitMs);
-      else reject(Object.assign(new Error(`no answer in time (${what})`), { name: 'TimeoutError' }));
+      else reject(Object.assign(new Error(`no response in time (${what})`), { name: 'TimeoutError' }));
     };
     wait(ms);
   });

@@ -3,21 +3,22 @@ import { plainLine } from '../contract/plain-line.ts';
 import type { CallResult } from '../ports.ts';
 import { describeFailure, isNetworkFailure, messageOf, plainMessage } from './errors.ts';
 
-/**
- * What a failed call proves about the other side: `dark` (no sign of life), `refused` (alive), or `unknown` (nothing).
- */
+/** What a failed call proves about the remote side: `dark` (unreachable), `refused` (alive) or `unknown` (nothing). */
 export type FailureKind = 'dark' | 'refused' | 'unknown';
 
-/** Whether an error's code says that a policy does not allow the call. The same call of another principal may work. */
+/** Whether an error code means that a policy denied the call. The same call may succeed for another principal. */
 export const isDenial = (code: string | undefined): boolean => /^(AccessDenied|AuthorizationError)/.test(code ?? '');
 
-/** Whether AWS throttled a call. Most services say so with a 4xx, some with a 503. Both prove that the service is alive. */
+/**
+ * Whether AWS throttled a call. Most services report this with a 4xx, and some with a 503. Both prove that the service
+ * is alive.
+ */
 export const isThrottled = (error: unknown): boolean => isThrottlingError(Object(error));
 
 /**
- * What a failed AWS call proves about the Region. `dark` requires an observation: no DNS answer, no connection, no TLS,
- * no answer in time, or a 5xx. A 4xx is an answer, also if the call was denied or throttled. Anything else, such as a
- * fault of our own, is `unknown`.
+ * Classifies what a failed AWS call proves about the Region. `dark` requires an observation: a DNS, connection or TLS
+ * failure, a timeout or a 5xx. A 4xx counts as a response, even if the call was denied or throttled. Anything else,
+ * such as a fault on our side, is `unknown`.
  */
 export const failureKindOf = (error: unknown): FailureKind => {
   if (typeof error !== 'object' || error === null) return 'unknown';
@@ -30,7 +31,7 @@ export const failureKindOf = (error: unknown): FailureKind => {
   return 'cause' in error ? failureKindOf(error.cause) : 'unknown';
 };
 
-/** Makes one call, and turns an error into what the error proves about the other side. Never rejects. */
+/** Runs one call, and converts an error into what it proves about the remote side. Never rejects. */
 export const attempt = async <T>(ask: () => Promise<T>): Promise<CallResult<T>> => {
   try {
     return { outcome: 'answered', value: await ask() };
@@ -39,13 +40,13 @@ export const attempt = async <T>(ask: () => Promise<T>): Promise<CallResult<T>> 
   }
 };
 
-/** An answer that the SDK could not parse has a status too. A 200 with unreadable content proves nothing. */
+/** A response that the SDK could not parse also has a status. A 200 with unreadable content proves nothing. */
 const kindOfStatus = (status: number): FailureKind => {
   if (status >= 500 && status <= 599) return 'dark';
   return status >= 400 && status <= 499 ? 'refused' : 'unknown';
 };
 
-/** The fields of an SDK or Node error that matter here, if they have the expected type. */
+/** Extracts the relevant fields of an SDK or Node error, if they have the expected type. */
 const shapeOf = (error: object) => ({
   name: 'name' in error && typeof error.name === 'string' ? error.name : undefined,
   code: 'code' in error && typeof error.code === 'string' ? error.code : undefined,
@@ -54,7 +55,7 @@ const shapeOf = (error: object) => ({
   parts: 'errors' in error && Array.isArray(error.errors) ? error.errors : [],
 });
 
-/** The name `Error` says nothing, so it is no code. */
+/** The generic name `Error` is not used as a code. */
 const codeOf = (error: unknown): { readonly code?: string } => {
   const { name, code = name } = shapeOf(Object(error));
   return code === undefined || code === 'Error' ? {} : { code };
@@ -65,13 +66,13 @@ const oneSentence = (error: unknown): string => {
     return plainLine(String(error).slice(0, 300));
   const first = String(error.message).split('\n', 1).join();
   const { name = 'Error' } = shapeOf(error);
-  // A denial has up to three ARNs, and names the policy that denied the call only at its end.
+  // A denial contains up to three ARNs, and only identifies the denying policy at the very end.
   return plainLine(describeFailure({ name, message: first || 'no message' }).slice(0, isDenial(name) ? 1000 : 300));
 };
 
 /**
- * Asks another function. If the function fails, the result is `unknown`, never "down": a failed observer is no evidence
- * of an outage.
+ * Calls another function. If that function fails, the result is `unknown`, never "down", because a failed observer is
+ * not evidence of an outage.
  */
 export const attemptOrUnknown = async <T>(ask: () => Promise<T>): Promise<CallResult<T>> => {
   try {
@@ -81,6 +82,6 @@ export const attemptOrUnknown = async <T>(ask: () => Promise<T>): Promise<CallRe
   }
 };
 
-/** The value of a call that was answered. Undefined if it failed, or was not made. */
+/** Returns the value of a successful call. Undefined if the call failed or was not sent. */
 export const valueIfAnswered = <T>(result: CallResult<T> | undefined): T | undefined =>
   result?.outcome === 'answered' ? result.value : undefined;

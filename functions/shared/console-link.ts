@@ -1,6 +1,6 @@
 import { partitionOf } from '../contract/aws-regions.ts';
 
-/** The isolated partitions have no public console, so they get no link. */
+/** The isolated partitions have no public console, so no links are built for them. */
 const domains: Readonly<Record<string, string>> = {
   aws: 'aws.amazon.com',
   'aws-cn': 'amazonaws.cn',
@@ -8,28 +8,31 @@ const domains: Readonly<Record<string, string>> = {
   'aws-us-gov': 'amazonaws-us-gov.com',
 };
 
-/** The link to an execution in the AWS console. */
+/** Builds the AWS console link for an execution. */
 export const executionLink = (arn: string): string | undefined =>
   linkTo(regionOf(arn), `v2/executions/details/${escaped(arn)}`);
 
-/** The link to the state machine of a workflow, in the deployment and Region of an execution of `failover`. */
+/** Builds the link to a workflow's state machine, in the same deployment and Region as a `failover` execution. */
 export const workflowLink = (name: string, execution: string): string | undefined =>
   linkTo(
     regionOf(execution),
     `statemachines/view/${execution.replace(/:execution:([^:]*)failover:.*/, `:stateMachine:$1${name}`)}`,
   );
 
-/** The link to a Region's list of state machines. */
+/** Builds the link to a Region's list of state machines. */
 export const workflowsLink = (region: string): string | undefined => linkTo(region, 'statemachines');
 
 const regionOf = (arn: string): string => arn.split(':')[3] ?? '';
 
-/** The host is the Region's own, so that the link does not lead through a Region that is lost. */
+/** Uses the Region's own console host, so that the link does not depend on a Region that is down. */
 const linkTo = (region: string, view: string): string | undefined => {
   const domain = domains[partitionOf(region) ?? ''];
   return domain && `https://${region}.console.${domain}/states/home?region=${region}#/${view}`;
 };
 
-/** People name executions. No character of a name may end the link in a mail, or act in a chat. */
+/**
+ * Users choose execution names, so every character that could end the link in an email or be interpreted in a chat is
+ * escaped.
+ */
 const escaped = (arn: string): string =>
   arn.replace(/[^\w:-]/gu, (sign) => Buffer.from(sign).toString('hex').toUpperCase().replace(/../g, '%$&'));

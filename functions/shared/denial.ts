@@ -2,12 +2,12 @@ import { type Advice, print } from '../contract/advice.ts';
 import { unnamedDeployment } from '../contract/deployment.ts';
 
 /**
- * Explains a call that no permission for the caller can allow: a policy denies it explicitly, or a limit such as a
- * service control policy or a permissions boundary does not allow it. Undefined for any other text, also for a
- * permission that is only missing.
+ * Explains a denial that granting the caller more permissions cannot fix: a policy explicitly denies the call, or a
+ * guardrail such as a service control policy or permissions boundary does not allow it. Undefined for any other text,
+ * including a permission that is simply missing.
  *
- * The result is for people, and decides nothing. AWS names the type of the policy only in the message, in this form:
- * https://docs.aws.amazon.com/IAM/latest/UserGuide/troubleshoot_access-denied.html
+ * The result is only for display, and never drives a decision. AWS only reports the policy type in the message, in this
+ * format: https://docs.aws.amazon.com/IAM/latest/UserGuide/troubleshoot_access-denied.html
  */
 export const policyInTheWay = (text: string): string | undefined => {
   const action = deniedIn(text)?.action ?? 'the call';
@@ -22,21 +22,22 @@ export const policyInTheWay = (text: string): string | undefined => {
     : `no ${type} allows ${action}. ${remedyFor(type)}`;
 };
 
-/** The action and the resource that AWS names in the message of a denial. */
+/** Parses the action and resource from an AWS access denied message. */
 export const deniedIn = (text: string): { readonly action: string; readonly resource?: string } | undefined => {
   const [, action, resource] = /not authorized to perform: ([\w:-]+)(?: on resource: (\S+))?/.exec(text) ?? [];
   return action === undefined ? undefined : { action, ...(resource !== undefined && { resource }) };
 };
 
 const remedyFor = (type: string): string =>
-  `More permissions for the caller cannot help: ${
-    type.endsWith('control policy') ? 'those who manage your AWS organization' : 'the owner of that policy'
+  `Granting the caller more permissions will not help: ${
+    type.endsWith('control policy') ? 'your AWS organization administrators' : 'the owner of that policy'
   } must change it`;
 
-/** A line on the policy that denied a call, if the facts quote one. */
+/** Returns a line about the policy that denied a call, if the facts quote such a denial. */
 export const onDenial = (facts: readonly Advice[]): readonly string[] =>
   facts
-    // The note of a switch that cannot be read has AWS's message, so a quotation counts if it has AWS's words.
+    // The note for an unreadable automation switch contains the AWS message, so quotations also count if they contain
+    // AWS's wording.
     .map((fact) => print(unnamedDeployment, fact))
     .filter((fact) => fact.includes('not authorized'))
     .flatMap((fact) => policyInTheWay(fact) ?? [])

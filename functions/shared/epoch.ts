@@ -4,32 +4,33 @@ import { PlanChanged } from '../contract/errors.ts';
 import type { Region } from '../contract/region.ts';
 
 /*
- * Invariant: the highest epoch that was ever published names the Region that became the primary last.
+ * Invariant: the highest epoch ever published belongs to the Region that most recently became the primary.
  *
- * Clients follow the highest epoch that they have ever seen, and a Region knows only those that it can read now. Two
- * rules close that gap:
+ * Clients follow the highest epoch that they have ever seen, but a Region only knows the epochs that it can currently
+ * read. Two rules close that gap:
  *
- * 1. A move of the primary takes `epochOfMove`. The clock lifts it above the epochs that only clients remember.
- * 2. A Region that publishes itself again adds 1. It may have been replaced unseen, and must stay below its successor.
+ * 1. A cutover uses `cutoverEpoch`. The clock raises it above any epochs that only clients remember.
+ * 2. A Region that republishes itself adds 1. It may have been replaced without noticing, and must stay below its
+ *    successor.
  *
- * docs/safety.md promises this as N31, and names the exceptions.
+ * docs/safety.md guarantees this as N31 and lists the exceptions.
  */
 
-/** Negative if `a` is older than `b`, zero if they are equal. The counter is compared first, then the Region's name. */
+/** Negative if `a` is older than `b`, and zero if they are equal. Compares the counter first, then the Region name. */
 export const compareEpochs = (a: Epoch, b: Epoch): number =>
   a.counter - b.counter || (a.region < b.region ? -1 : a.region > b.region ? 1 : 0);
 
-/** The newest of the epochs that could be read, or `undefined` if there is none. */
+/** Returns the highest of the epochs that could be read, or `undefined` if there are none. */
 export const highestEpoch = (epochs: readonly (Epoch | undefined)[]): Epoch | undefined =>
   epochs.reduce((high, epoch) => (epoch && (!high || compareEpochs(epoch, high) > 0) ? epoch : high), undefined);
 
 /**
- * The next epoch for a Region: above every epoch that could be read. Each of the `unread`
- * Regions may have taken one epoch that could not be read, one after the other, so the new epoch is above those too. If
- * this Region's name sorts after all of theirs, it can share the last of those counters.
+ * Returns the next epoch for a Region, which is above every epoch that could be read. Each of the `unread` Regions may
+ * have taken one unread epoch, one after another, so the new epoch is also above those. If this Region's name sorts
+ * after all of theirs, it can share the last of those counters.
  *
- * The epoch is unique whatever other Regions do: it contains this Region's name, and this Region's journal accepts only
- * higher epochs. Undefined if the counters are used up.
+ * The epoch is unique regardless of what other Regions do, because it contains this Region's name and this Region's
+ * journal only accepts higher epochs. Undefined if the counter is exhausted.
  */
 export const epochAbove = (
   highest: Epoch | undefined,
@@ -42,41 +43,49 @@ export const epochAbove = (
   return counter <= highestCounter ? { counter, region } : undefined;
 };
 
-/** Like `epochAbove`, but for a caller that needs an epoch now: throws `PlanChanged` if none is left. */
+/** Like `epochAbove`, but throws `PlanChanged` if the counter is exhausted. */
 export const nextEpoch = (highest: Epoch | undefined, region: Region, unread: readonly Region[] = []): Epoch => {
   const next = epochAbove(highest, region, unread);
   if (next) return next;
   throw new PlanChanged(
-    `no epoch is left above ${highest?.counter}, which somebody published or noted: correct that parameter, record or journal item`,
+    `no epoch is left above ${highest?.counter}, which someone published or recorded: correct that parameter, DNS record or journal item`,
   );
 };
 
-/** The runbook's break glass counts from the same instant. */
+/** The runbook's break-glass procedure counts from the same instant. */
 const counterZeroAt = Date.parse('2026-01-01T00:00:00Z');
-/** A client may keep the counter in 32 signed bits, which last until 2094. A clock beyond that dates nothing. */
+/**
+ * A client may store the counter as a signed 32-bit integer, which lasts until 2094. A clock beyond that is ignored.
+ */
 const highestDated = 2 ** 31 - 1;
 
 interface Move {
   readonly region: Region;
   readonly unread: readonly Region[];
-  /** When the primary moves, as Unix time in milliseconds. Undefined if the move must not be dated. */
+  /**
+   * The time of the cutover, as a Unix timestamp in milliseconds. Undefined if the epoch must not be derived from the
+   * clock.
+   */
   readonly at: number | undefined;
 }
 
-/** Like `nextEpoch`, but the counter is at least the seconds since 2026, as in a hybrid logical clock. */
+/** Like `nextEpoch`, but the counter is at least the number of seconds since 2026, as in a hybrid logical clock. */
 export const epochOfMove = (highest: Epoch | undefined, { region, unread, at = counterZeroAt }: Move): Epoch => {
   const next = nextEpoch(highest, region, unread);
   const seconds = Math.floor((at - counterZeroAt) / 1000);
   return seconds > next.counter && seconds <= highestDated ? { counter: seconds, region } : next;
 };
 
-/** When the move of an epoch was made, as Unix time in milliseconds. One that is not dated gives an earlier time. */
+/**
+ * Returns the time of an epoch's cutover, as a Unix timestamp in milliseconds. An epoch that was not derived from the
+ * clock gives an earlier time.
+ */
 export const timeOfMove = ({ counter }: Epoch): number => counterZeroAt + counter * 1000;
 
-/** The text form for people and TXT records, for example `7 us-west-2`. */
+/** Formats an epoch for messages and TXT records, for example `7 us-west-2`. */
 export const formatEpoch = ({ counter, region }: Epoch): string => `${counter} ${region}`;
 
-/** Parses the text form of `formatEpoch`. Undefined for any other text. */
+/** Parses the output of `formatEpoch`. Undefined for any other text. */
 export const parseEpoch = (text: string): Epoch | undefined => {
   if (text.length > 48) return undefined;
   const [, counter, region] = /^(\d{1,12}) ([a-z]{2,4}(?:-[a-z]+)+-\d)$/.exec(text) ?? [];

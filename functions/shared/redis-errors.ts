@@ -13,65 +13,74 @@ export interface CacheFailure {
   readonly detail: string;
 }
 
-/** A part of the answer of `TouchCache` or `FenceCache`. Its `detail` quotes the server. */
+/** Part of a response from `TouchCache` or `FenceCache`. Its `detail` quotes the server. */
 interface Failed {
   readonly refusal?: string | undefined;
   readonly detail?: string | undefined;
 }
 
-/** An access string forbids a command, or `rename-commands` has given it another name. */
+/** An access string does not allow a command, or `rename-commands` has renamed it. */
 const commandRefusals: readonly string[] = ['NOPERM', 'UNKNOWNCOMMAND'];
 const loginRefusals: readonly string[] = ['NOAUTH', 'WRONGPASS', ...commandRefusals];
 
-/** Whether a cache refuses our own login, or a command to it. That proves nothing about clients, which may use others. */
+/**
+ * Whether a cache rejects our credentials, or denies our user a command. This proves nothing about clients, which may
+ * use different credentials.
+ */
 export const isLoginRefusal = (refusal: string | undefined): refusal is string =>
   refusal !== undefined && loginRefusals.includes(refusal);
 
-/** Refusals that every client of a shard gets. READONLY and MOVED are not among them: another node may take the write. */
+/**
+ * Errors that every client of a shard receives. READONLY and MOVED are excluded, because another node may accept the
+ * write.
+ */
 const refusedToAll: readonly string[] = ['OOM', 'CLUSTERDOWN', 'LOADING', 'NOREPLICAS', 'MISCONF'];
 
-/** Whether a failed write shows that its shard takes no writes. */
+/** Whether a failed write shows that its shard does not accept writes. */
 export const stopsWrites = ({ reach, refusal = '' }: CacheFailure): boolean =>
   reach === 'unreachable' || refusedToAll.includes(refusal);
 
-/** Such a refusal in the message of an error. Step Functions passes on nothing else of it. */
+/** Finds one of the errors that affect all clients in an error message, which is all that Step Functions passes on. */
 export const refusalQuotedIn = (message: string): string | undefined =>
   message.match(/\b[A-Z]+\b/g)?.find((word) => refusedToAll.includes(word));
 
-/** Whether a cache refuses writes because its memory is full. */
+/** Whether a cache rejects writes because its memory is full. */
 export const isFull = (refusal: string | undefined): boolean => refusal === 'OOM';
 
-/** A refused write in words, to follow "answers". */
+/** Describes a rejected write. The text follows "responds with". */
 export const describeRefusal = ({ refusal, detail }: Failed & { readonly refusal: string }): string =>
   `${refusal} to a write${causes[refusal] ?? (refusal === 'ERR' && detail ? ` (${detail})` : '')}`;
 
 const causes: Readonly<Record<string, string>> = {
   OOM: ', because its memory is full',
   MAXCLIENTS: ', because it has too many connections',
-  NOREPLICAS: `, because it has fewer replicas than ${minReplicas} demands`,
+  NOREPLICAS: `, because it has fewer replicas than ${minReplicas} requires`,
 };
 
-/** Why a command failed, in words. Where the error code does not name the cause, the server's reply does. */
+/** Describes why a command failed. If the error code does not identify the cause, the server's reply is used. */
 export const whyFailed = ({ refusal, detail }: Failed = {}): string =>
   refusal === undefined || refusal === 'ERR' || commandRefusals.includes(refusal)
-    ? (detail ?? refusal ?? 'no answer')
+    ? (detail ?? refusal ?? 'no response')
     : `${refusal}${causes[refusal] ?? ''}`;
 
-export const refusesLogin = 'refuses the login';
+export const refusesLogin = 'rejects the credentials';
 
-/** What `isLoginRefusal` means in words, to follow the name of a cache. Undefined for any other answer. */
+/**
+ * Describes an error for which `isLoginRefusal` is true. The text follows the name of a cache. Undefined for any other
+ * response.
+ */
 export const describeLoginRefusal = ({ refusal, detail }: Failed): string | undefined =>
   isLoginRefusal(refusal)
-    ? `${commandRefusals.includes(refusal) ? 'refuses a command' : refusesLogin} of TouchCache: ${whyFailed({ refusal, detail })}`
+    ? `${commandRefusals.includes(refusal) ? 'rejects a command' : refusesLogin} from TouchCache: ${whyFailed({ refusal, detail })}`
     : undefined;
 
-/** The messages of ioredis for a connection that ended during a command. */
+/** The ioredis messages for a connection that closed during a command. */
 const closed = /^(Connection is closed|Stream isn't writeable)/;
 
 /**
- * What a failure proves about the cache. An error reply of the server, whatever its code (READONLY, LOADING, OOM,
- * NOAUTH, …), is an answer: `alive`. `unreachable` means that the connection could not be made, broke, or stayed
- * silent. Anything else, such as a reply that makes no sense, is `unknown`.
+ * Classifies what a failure proves about the cache. Any error reply from the server (READONLY, LOADING, OOM, NOAUTH, …)
+ * means `alive`. `unreachable` means that the connection could not be established, broke or timed out. Anything else,
+ * such as a malformed reply, is `unknown`.
  */
 export const cacheFailureOf = (error: unknown): CacheFailure => {
   const { name, message, code } = textsOf(error);
@@ -89,7 +98,7 @@ const isUnreachable = (error: unknown): boolean => {
   return name === 'TimeoutError' || closed.test(message) || isNetworkFailure(code);
 };
 
-/** The error code of a refused command. Throws the error again if it is no reply of the server. */
+/** Returns the error code of a rejected command. Rethrows the error if it is not a server reply. */
 export const refusalOrThrow = (error: unknown): string => {
   const { refusal } = cacheFailureOf(error);
   if (refusal === undefined) throw error;
@@ -97,8 +106,7 @@ export const refusalOrThrow = (error: unknown): string => {
 };
 
 /**
- * The fields of an error as text. They are read without `instanceof`, because errors may come from other realms and
- * other packages.
+ * Reads an error's fields as strings. This avoids `instanceof`, because errors may come from other realms and packages.
  */
 const textsOf = (error: unknown) => {
   const { name = 'Error', message = '', code, errors } = Object(error);
@@ -106,11 +114,14 @@ const textsOf = (error: unknown) => {
   return { name: String(name), message: text, code: String(code), errors: Array.isArray(errors) ? errors : [] };
 };
 
-/** The error code: the first word of an error reply. Older servers send some errors as a sentence after ERR. */
+/**
+ * Returns the error code, which is the first word of an error reply. Older servers send some errors as a sentence after
+ * ERR.
+ */
 const errorCodeOf = (message: string): string => {
   if (/max number of clients/i.test(message)) return 'MAXCLIENTS';
   if (/^-?ERR unknown (sub)?command/i.test(message)) return 'UNKNOWNCOMMAND';
-  // The error of a script has the code somewhere in its text.
+  // A script error has the code somewhere in its text.
   if (/\bREADONLY\b|read only (replica|slave)/i.test(message)) return 'READONLY';
   return /^-?([A-Z][A-Z0-9_]*)\b/.exec(message)?.[1] ?? 'ERR';
 };

@@ -1,6 +1,6 @@
 import type { ShardReading } from '../contract/touch.ts';
 
-/** A node's role, and its position in a replication stream. */
+/** A node's role and its position in a replication stream. */
 type Replication = Pick<ShardReading, 'role' | 'offset' | 'copying' | 'silent'>;
 
 /** The size of a PING in the replication stream. A primary sends one every ten seconds by default. */
@@ -8,22 +8,25 @@ export const pingBytes = 14;
 const pingEverySeconds = 10;
 
 /**
- * The size of `REPLCONF TIMESTAMP`, which ElastiCache puts into the stream every second.
+ * The size of `REPLCONF TIMESTAMP`, which ElastiCache adds to the stream every second.
  * https://github.com/tair-opensource/RedisShake/issues/506
  */
 const timestampBytes = 53;
 
-/** Whether timestamps and PINGs alone can add up to these bytes in that time. Two more of each allow for jitter. */
+/**
+ * Whether timestamps and PINGs alone could account for this many bytes in this time. Two extra of each allow for
+ * jitter.
+ */
 export const isIdleGrowth = (bytes: number, ms: number): boolean => {
   const seconds = ms / 1000;
-  // Beyond that many PINGs, the remainders repeat.
+  // Beyond this many PINGs, the remainders repeat.
   const maxPings = Math.min(Math.floor(seconds / pingEverySeconds) + 2, timestampBytes);
   return Array.from({ length: maxPings + 1 }, (_, pings) => (bytes - pings * pingBytes) / timestampBytes).some(
     (timestamps) => Number.isInteger(timestamps) && timestamps >= 0 && timestamps <= seconds + 2,
   );
 };
 
-/** Reads `INFO replication`. https://valkey.io/commands/info/ */
+/** Parses `INFO replication`. https://valkey.io/commands/info/ */
 export const replicationOfInfo = (info: string): Replication => {
   const fields = new Map(
     info.split(/\r?\n/).map((line) => [line.split(':', 1).join(), line.slice(line.indexOf(':') + 1)]),
@@ -31,10 +34,10 @@ export const replicationOfInfo = (info: string): Replication => {
   const role = roleOf(fields.get('role'));
   const position = fields.get(role === 'slave' ? 'slave_repl_offset' : 'master_repl_offset') ?? '';
   const stream = fields.get('master_replid') ?? '';
-  // A stream's id has 40 hexadecimal digits, and a position counts bytes from zero. Implausible values are not
-  // remembered.
+  // A stream id has 40 hexadecimal digits, and a position counts bytes from zero. Implausible values are discarded.
   const isKnown = /^[\w-]{1,64}$/.test(stream) && /^\d{1,15}$/.test(position);
-  // This field exists only during a full resync. The primary lives if its last bytes came less than 10 seconds ago.
+  // This field only exists during a full resync. The primary is alive if its last bytes arrived less than 10 seconds
+  // ago.
   const isCopying = role === 'slave' && /^\d$/.test(fields.get('master_sync_last_io_seconds_ago') ?? '');
   // The value is -1 while the link is down.
   const heardAgo = Number(fields.get('master_last_io_seconds_ago'));
@@ -48,8 +51,8 @@ export const replicationOfInfo = (info: string): Replication => {
 };
 
 /**
- * Reads the answer of `ROLE`. It does not name the replication stream, and offsets can be compared only within one
- * stream. So the offset is left out.
+ * Parses the reply to `ROLE`. The offset is omitted, because the reply does not identify the replication stream and
+ * offsets are only comparable within one stream.
  */
 export const replicationOfRole = (answer: unknown): Replication => ({
   role: roleOf(Array.isArray(answer) ? answer[0] : undefined),

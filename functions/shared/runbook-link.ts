@@ -1,5 +1,5 @@
-/** The section on all failures that our error catalogue does not name. */
+/** The runbook section for all failures that are not in the error catalogue. */
 export const anotherError = 'Another error';
 
-/** The section on what people must do after a separation. */
+/** The runbook section on what to do after a separation. */
 export const rebuilding = 'Rebuild after a separation';

@@ -1,6 +1,6 @@
-/** Ends a text with one full stop. None follows a command or JSON, because people copy these to the end of the line. */
+/** Ends text with a single full stop, unless it ends in a command or JSON, which users copy to the end of the line. */
 export const ended = (text: string): string => (/[.?}]$| aws [^.]+$/.test(text) ? text : `${text}.`);
 
-/** A clause as a sentence. A name at its start keeps its case, such as `us-west-2` or `failover.config.ts`. */
+/** Turns a clause into a sentence. A leading name such as `us-west-2` or `failover.config.ts` keeps its case. */
 export const sentenceOf = (clause: string): string =>
   ended(clause.replace(/^[a-z](?=[a-z]*[ ,:]|[a-z]*$)/, (letter) => letter.toUpperCase()));

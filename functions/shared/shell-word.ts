@@ -1,3 +1,3 @@
-/** A text as one word for a shell, quoted if necessary. */
+/** Formats text as a single shell word, quoting it if necessary. */
 export const shellWord = (text: string): string =>
   /^[\w.,:/-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;

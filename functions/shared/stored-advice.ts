@@ -6,10 +6,10 @@ const command = new RegExp(
 );
 
 /**
- * Reads the commands back from a finding, an obstacle or an error of ours. The journal and the output of a run have
- * these only as text, and gdf must add its options: the clusters of a sandbox may have the names of real ones.
+ * Recovers the commands from a stored finding, blocker or error. The journal and a run's output only contain them as
+ * text, but gdf must add its options to them, because a sandbox's clusters may have the same names as real ones.
  *
- * Never pass it what people typed, such as the reason of a run or of the switch. Pure.
+ * Never pass user input to this function, such as the reason for a run or for the automation switch. Pure.
  */
 export const storedAdvice = (text: string): Advice =>
   joined(

@@ -2,20 +2,20 @@ export const minuteMs = 60_000;
 export const hourMs = 60 * minuteMs;
 export const dayMs = 24 * hourMs;
 
-/** A duration as people read it, rounded to one unit. A negative one, which two clocks can cause, is `0 s`. */
+/** Formats a duration, rounded to a single unit. A negative duration, which clock skew can cause, is shown as `0 s`. */
 export const durationOf = (ms: number): string => {
   if (ms < 5 * minuteMs) return `${Math.max(0, Math.round(ms / 1000))} s`;
   if (ms < 2 * hourMs) return `${Math.round(ms / minuteMs)} min`;
   return ms < 3 * dayMs ? `${Math.round(ms / hourMs)} hours` : `${Math.floor(ms / dayMs)} days`;
 };
 
-/** `2026-11-23 08:05Z`, the name of an outage in subjects. */
+/** Formats a time as `2026-11-23 08:05Z`, which identifies an outage in subjects. */
 export const minuteOf = (instant: string): string => `${instant.slice(0, 16).replace('T', ' ')}Z`;
 
-/** `08:05:07 UTC`, for a time that is at most some hours away. */
+/** Formats a time as `08:05:07 UTC`, for times that are at most a few hours away. */
 export const timeOf = (at: number | string): string => dateOf(at).slice('2026-11-23 '.length);
 
-/** `2026-11-23 08:05:07 UTC`, for a time that may be days away. */
+/** Formats a time as `2026-11-23 08:05:07 UTC`, for times that may be days away. */
 export const dateOf = (at: number | string): string =>
   `${new Date(at).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 
@@ -24,8 +24,8 @@ export const inSeconds = (ms: number): string =>
   `${Math.ceil(ms / 1000)} s${ms < 5 * minuteMs ? '' : ` (${Math.ceil(ms / (minuteMs / 10)) / 10} min)`}`;
 
 /**
- * The age of a time that a function has noted. Another function's clock may be up to a minute ahead. A later time is
- * wrong: it counts as infinitely old, so that it suppresses no page.
+ * Returns the age of a timestamp that a function recorded. Another function's clock may be up to a minute ahead. Any
+ * later timestamp is invalid and counts as infinitely old, so that it cannot suppress a page.
  */
 export const ageOf = (instant: string, now: number): number => {
   const ms = now - Date.parse(instant);

@@ -4,8 +4,9 @@ import { isThrottled } from './call-result.ts';
 type Pace = Pick<Ports, 'clock'> & { readonly maxPauseMs?: number; readonly maxRetryMs?: number };
 
 /**
- * Repeats a call for some seconds while AWS throttles it. A quota is the whole account's, and the runs of all datastores
- * need it in the same second when their Region is lost. A throttled call had no effect, so a write may be repeated too.
+ * Retries a call for a few seconds while AWS throttles it. Quotas apply to the whole account, and when a Region goes
+ * down, the runs for all of its datastores need them in the same second. A throttled call had no effect, so writes can
+ * also be retried.
  */
 export const whileThrottled = async <T>(pace: Pace, call: () => Promise<T>): Promise<T> => {
   const pause = pausesOf(pace);
@@ -19,12 +20,15 @@ export const whileThrottled = async <T>(pace: Pace, call: () => Promise<T>): Pro
 };
 
 /**
- * Parameter Store allows one write to a parameter at a time, and refuses another without effect. The SDK does not repeat it.
- * https://docs.aws.amazon.com/systems-manager/latest/APIReference/API_PutParameter.html
+ * Parameter Store allows one write to a parameter at a time, and rejects a concurrent write without applying it. The
+ * SDK does not retry this error. https://docs.aws.amazon.com/systems-manager/latest/APIReference/API_PutParameter.html
  */
 const isContended = (error: unknown): boolean => Object(error).name === 'TooManyUpdates';
 
-/** `whileThrottled` for a read that reports its failure as a result. The adapters repeat no read of another Region. */
+/**
+ * Like `whileThrottled`, for a read that returns its failure as a result. The adapters do not retry reads from another
+ * Region.
+ */
 export const readWhileThrottled = async <T>(pace: Pace, read: () => Promise<CallResult<T>>): Promise<CallResult<T>> => {
   const pause = pausesOf(pace);
   for (;;) {
@@ -33,12 +37,12 @@ export const readWhileThrottled = async <T>(pace: Pace, read: () => Promise<Call
   }
 };
 
-/** The returned function waits before another attempt, or says that the time is over. */
+/** Returns a function that waits before the next attempt, or returns false once the time is up. */
 const pausesOf = ({ clock, maxPauseMs = 1000, maxRetryMs = 4000 }: Pace): (() => Promise<boolean>) => {
   const startedAt = clock.now().getTime();
   return async () => {
     if (clock.now().getTime() - startedAt > maxRetryMs) return false;
-    // At random, so that the callers do not come back together.
+    // The jitter keeps callers from retrying at the same time.
     await clock.sleep(Math.random() * maxPauseMs);
     return true;
   };

@@ -2,8 +2,8 @@ import type { ClusterView } from '../../backup-ports.ts';
 import type { ClusterOrder } from '../../contract/restore.ts';
 
 /**
- * The description says from which backup a cluster was made, and by which test. Tags cannot do this, because they can
- * be read only once the cluster is available.
+ * The description records which backup a cluster was created from, and by which test. Tags would not work, because they
+ * cannot be read until the cluster is available.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_ListTagsForResource.html
  */
 export const descriptionOf = ({ cache, backup, testedBy }: ClusterOrder): string =>

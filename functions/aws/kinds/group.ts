@@ -20,7 +20,7 @@ import { given } from '../given.ts';
 import { allItems } from '../paginate.ts';
 import { descriptionOf, originIn } from './description.ts';
 
-/** A replication group. Each read rejects if there is none. */
+/** Replication groups. Every read throws if the group does not exist. */
 
 export const readGroup = async (client: ElastiCacheClient, id: string): Promise<ClusterView> =>
   viewOf(await describeGroup(client, id));
@@ -28,7 +28,7 @@ export const readGroup = async (client: ElastiCacheClient, id: string): Promise<
 export const readGroupMember = async (client: ElastiCacheClient, id: string): Promise<MemberView> =>
   memberView(await describeGroup(client, id));
 
-/** Only its nodes show the version of a replication group. */
+/** A replication group's engine version is only reported on its nodes. */
 export const readGroupEngine = async (client: ElastiCacheClient, id: string): Promise<Engine> => {
   const CacheClusterId = given((await describeGroup(client, id)).MemberClusters?.[0], 'a node');
   const { CacheClusters } = await client.send(new DescribeCacheClustersCommand({ CacheClusterId }));
@@ -62,9 +62,10 @@ export const describeGroup = async (
 const memberView = (group: ReplicationGroup): MemberView => {
   const { ConfigurationEndpoint, NodeGroups, GlobalReplicationGroupInfo: global } = group;
   const listed = given(NodeGroups, 'shards');
-  // While a cluster is being scaled, it lists shards that own no slots yet, or none any more. No key belongs to them.
+  // While a cluster is scaling, it lists shards that do not own slots yet, or no longer do. No keys map to those
+  // shards.
   const shards = listed.some(({ Slots }) => Slots) ? listed.filter(({ Slots }) => Slots) : listed;
-  // The endpoints of a single shard are useful only without cluster mode.
+  // A shard's endpoints are only useful with cluster mode disabled.
   const alone = ConfigurationEndpoint === undefined ? shards[0] : undefined;
 
   return {
@@ -120,7 +121,7 @@ export const logsOf = (configured: readonly LogDeliveryConfiguration[] = []): Cl
   return logs.length > 0 ? { deliversLogs: true, logs } : {};
 };
 
-/** Leaves out a delivery that people are turning off. */
+/** Omits a log delivery that is being disabled. */
 const deliveryOf = (log: LogDeliveryConfiguration): LogDelivery[] => {
   const { LogType: type, LogFormat: format = 'json', DestinationType: service, DestinationDetails: to } = log;
   const destination = to?.CloudWatchLogsDetails?.LogGroup ?? to?.KinesisFirehoseDetails?.DeliveryStream;
@@ -139,13 +140,13 @@ const logRequestOf = ({ type, format, service, destination }: LogDelivery) =>
     Enabled: true,
   }) as LogDeliveryConfigurationRequest;
 
-/** The SDK would send an empty list, and IAM may take that for a request to tag. */
+/** The SDK would send an empty list, which IAM may treat as a tagging request. */
 export const tagsOf = ({ kept }: ClusterOrder): Tag[] | undefined => {
   const tags = Object.entries({ ...kept?.tags }).map(([Key, Value]) => ({ Key, Value }));
   return tags.length > 0 ? tags : undefined;
 };
 
-/** The SDK would send an empty list too. */
+/** As with tags, the SDK would send an empty list. */
 export const filesOf = ({ files }: ClusterOrder): string[] | undefined => (files.length > 0 ? files : undefined);
 
 /** ElastiCache stores the names of subnet groups, parameter groups and user groups in lower case. */
@@ -159,7 +160,7 @@ const requestOf = (order: ClusterOrder): CreateReplicationGroupCommandInput => (
   ...(order.slots.length === 0
     ? { NumCacheClusters: order.replicas + 1 }
     : { NodeGroupConfiguration: order.slots.map((Slots) => ({ Slots, ReplicaCount: order.replicas })) }),
-  // In cluster mode, ElastiCache creates no cluster without this, not even one without replicas.
+  // In cluster mode, ElastiCache requires this setting, even for a cluster without replicas.
   AutomaticFailoverEnabled: order.replicas > 0 || order.slots.length > 0,
   MultiAZEnabled: order.replicas > 0,
   SnapshotArns: filesOf(order),

@@ -13,13 +13,13 @@ import { describeGroup } from './group.ts';
 import { isLoneNode } from './node.ts';
 
 /**
- * The snapshots of replication groups and of lone nodes.
+ * Snapshots of replication groups and standalone nodes.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateSnapshot.html
  */
 export const nodeSnapshots = (client: ElastiCacheClient, mayBeLone: (id: string) => boolean): Snapshots => {
   /**
-   * In cluster mode, a backup is made of the whole cluster. Otherwise, a backup is made of one node. A replica has
-   * less to do, but only the primary is sure to have the last writes.
+   * In cluster mode, a snapshot covers the whole cluster. Otherwise it is taken from one node. A replica is under less
+   * load, but only the primary is guaranteed to have the latest writes.
    */
   const sourceOf = async (id: string, role: string) => {
     if (mayBeLone(id) && (await isLoneNode(client, id))) return { CacheClusterId: id };
@@ -67,7 +67,7 @@ const viewOf = ({
   nodeType: given(CacheNodeType, 'a node type'),
   settings: settingsOf(rest),
   ...(rest.CacheClusterId && { node: rest.CacheClusterId }),
-  // The files are numbered in the order of the shards.
+  // The files are numbered in shard order.
   shards: NodeSnapshots.toSorted((a, b) => (a.NodeGroupId ?? '').localeCompare(b.NodeGroupId ?? '')).map(
     ({ SnapshotCreateTime, NodeGroupConfiguration }) => ({
       ...(SnapshotCreateTime && { dataFrom: SnapshotCreateTime.toISOString() }),
@@ -76,7 +76,10 @@ const viewOf = ({
   ),
 });
 
-/** The snapshot of one node has that node's retention and window for snapshots, so these are read from the cluster. */
+/**
+ * A snapshot of one node carries that node's snapshot retention and window, so those two settings are read from the
+ * cluster instead.
+ */
 const settingsOf = (snapshot: Snapshot): ClusterSettings => {
   const { Durability, CacheParameterGroupName: group = 'default.', AutoMinorVersionUpgrade } = snapshot;
   return {

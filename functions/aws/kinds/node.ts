@@ -7,8 +7,9 @@ import { given, unless } from '../given.ts';
 import { engineOf, logsOf, readGroup, readGroupEngine, readGroupMember } from './group.ts';
 
 /**
- * A lone node. A restore makes a replication group, so its id leads to one once the node is deleted. Each read rejects
- * if there is neither. https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_DescribeCacheClusters.html
+ * Standalone nodes. A restore creates a replication group, so once the node is deleted its id refers to that group.
+ * Every read throws if neither exists.
+ * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_DescribeCacheClusters.html
  */
 
 export const readNode = async (client: ElastiCacheClient, id: string): Promise<ClusterView> => {
@@ -29,7 +30,10 @@ export const readNode = async (client: ElastiCacheClient, id: string): Promise<C
   };
 };
 
-/** The node is its own reader, as in a replication group of one. So a plain parameter never keeps another cluster's. */
+/**
+ * The node is also the reader, as in a single-node replication group. This keeps a plain parameter from retaining
+ * another cluster's reader endpoint.
+ */
 export const readNodeMember = async (client: ElastiCacheClient, id: string): Promise<MemberView> => {
   const node = await describe(client, id);
   if (!node) return readGroupMember(client, id);
@@ -55,8 +59,8 @@ export const isLoneNode = async (client: ElastiCacheClient, id: string): Promise
   (await describe(client, id)) !== undefined;
 
 /**
- * Undefined if a replication group stands for the id. One that a restore has made comes first, because Terraform may
- * create the deleted node again, empty.
+ * Undefined if the id refers to a replication group. A group created by a restore takes precedence, because Terraform
+ * may recreate the deleted node, empty.
  */
 const describe = async (client: ElastiCacheClient, CacheClusterId: string): Promise<CacheCluster | undefined> => {
   const command = new DescribeCacheClustersCommand({ CacheClusterId, ShowCacheNodeInfo: true });
@@ -69,6 +73,6 @@ const describe = async (client: ElastiCacheClient, CacheClusterId: string): Prom
   return group?.backup === undefined ? lone : undefined;
 };
 
-/** A replication group has no state `deleted`: it is `deleting` until it is gone. */
+/** Replication groups have no `deleted` status: they stay `deleting` until they are gone. */
 const statusOf = ({ CacheClusterStatus: status }: CacheCluster): string =>
   status === 'deleted' ? 'deleting' : given(status, 'a status');

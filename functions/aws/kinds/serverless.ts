@@ -15,7 +15,7 @@ import { descriptionOf, originIn } from './description.ts';
 import { engineOf, filesOf, tagsOf } from './group.ts';
 
 /**
- * A serverless cache. Each read rejects if there is none.
+ * Serverless caches. Every read throws if the cache does not exist.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateServerlessCache.html
  */
 
@@ -38,7 +38,7 @@ export const readServerless = async (client: ElastiCacheClient, name: string): P
   };
 };
 
-/** Clients see a cluster of one shard, however many shards ElastiCache runs behind it. */
+/** Clients see a single-shard cluster, regardless of how many shards ElastiCache runs behind it. */
 export const readServerlessMember = async (client: ElastiCacheClient, name: string): Promise<MemberView> => {
   const { Status, Endpoint, ReaderEndpoint, UserGroupId, CreateTime } = await describe(client, name);
   const status = stateOf(Status);
@@ -74,7 +74,7 @@ export const createServerless = (client: ElastiCacheClient, order: ClusterOrder)
       KmsKeyId: order.kmsKey,
       CacheUsageLimits: limitsRequestOf(order.kept?.limits),
       SnapshotRetentionLimit: order.kept?.snapshotRetentionDays ?? 1,
-      // The time means nothing without a retention, and ElastiCache might refuse the combination.
+      // The time is meaningless without a retention period, and ElastiCache might reject the combination.
       DailySnapshotTime: order.kept?.snapshotRetentionDays === 0 ? undefined : order.kept?.dailySnapshotTime,
       Tags: tagsOf(order),
     }),
@@ -83,7 +83,7 @@ export const createServerless = (client: ElastiCacheClient, order: ClusterOrder)
 export const removeServerless = (client: ElastiCacheClient, ServerlessCacheName: string): Promise<unknown> =>
   client.send(new DeleteServerlessCacheCommand({ ServerlessCacheName }));
 
-/** The API reference writes the states of a serverless cache in capitals, and its users report them in lower case. */
+/** The API reference lists serverless cache statuses in upper case, but users report seeing them in lower case. */
 export const stateOf = (status: string | undefined): string => given(status, 'a status').toLowerCase();
 
 const describe = async (client: ElastiCacheClient, ServerlessCacheName: string): Promise<ServerlessCache> => {
@@ -91,7 +91,7 @@ const describe = async (client: ElastiCacheClient, ServerlessCacheName: string):
   return given(ServerlessCaches?.[0], 'the cache');
 };
 
-/** A limit that people have removed is reported as zero. */
+/** A limit that has been removed is reported as zero. */
 const limitsOf = ({ DataStorage: storage, ECPUPerSecond: ecpu }: CacheUsageLimits = {}): Limits => ({
   ...(storage?.Minimum && { minGb: storage.Minimum }),
   ...(storage?.Maximum && { maxGb: storage.Maximum }),
