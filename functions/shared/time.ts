@@ -19,9 +19,15 @@ export const timeOf = (at: number | string): string => dateOf(at).slice('2026-11
 export const dateOf = (at: number | string): string =>
   `${new Date(at).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 
-/** Whole seconds, rounded up so that a bound stays true. From five minutes on, the minutes follow. */
-export const inSeconds = (ms: number): string =>
-  `${Math.ceil(ms / 1000)} s${ms < 5 * minuteMs ? '' : ` (${Math.ceil(ms / (minuteMs / 10)) / 10} min)`}`;
+/**
+ * Formats a duration in a single unit: seconds below five minutes, minutes below two hours, and hours otherwise. It is
+ * rounded up, to a whole second or a tenth of the larger units, so that an upper bound stays true.
+ */
+export const inSeconds = (ms: number): string => {
+  if (ms < 5 * minuteMs) return `${Math.ceil(ms / 1000)} s`;
+  const [unitMs, unit] = ms < 2 * hourMs ? [minuteMs, 'min'] : [hourMs, 'h'];
+  return `${Math.ceil(ms / (unitMs / 10)) / 10} ${unit}`;
+};
 
 /**
  * Returns the age of a timestamp that a function recorded. Another function's clock may be up to a minute ahead. Any
