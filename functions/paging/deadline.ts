@@ -2,7 +2,10 @@ import type { ApprovalRequest } from '../contract/approval.ts';
 import type { GameDayPause } from '../contract/journal.ts';
 import { isPausing } from './lead/game-day.ts';
 
-/** Until when an approval is of use. A game day may end its outage before the request expires. Pure. */
+/**
+ * Returns the last moment at which an approval is useful. A game day may end its outage before the request expires.
+ * Pure.
+ */
 export const deadlineOf = ({ expiresAt }: ApprovalRequest, pause: GameDayPause | undefined, now: number): string => {
   const givesUpAt = isPausing(pause, now) ? pause?.givesUpAt : undefined;
   return givesUpAt !== undefined && Date.parse(givesUpAt) < Date.parse(expiresAt) ? givesUpAt : expiresAt;

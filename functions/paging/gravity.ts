@@ -4,18 +4,24 @@ import { minuteMs } from '../shared/time.ts';
 import { pagesSinceEnd, relapseMs } from './outage-log.ts';
 
 /**
- * Worse news always wakes. People acknowledge a page that says "not known", and may leave it until morning. So an outage
- * remembers how grave it looks, and a turn for the worse is paged as if the outage were new.
+ * An outage that gets worse always opens a new incident. An operator may acknowledge a page that says "unknown" and
+ * leave it until morning, so the outage record tracks its severity, and an escalation is paged like a new outage.
  */
 
-/** From clients that are served to clients that cannot write anywhere. `isDark`: the primary's Region does not answer. */
+/**
+ * Rates severity from 0 (clients can write) to 4 (no client can write). `isDark` means that the primary Region is
+ * unreachable.
+ */
 export const gravityOf = ({ state, where }: Availability, { isDark }: { readonly isDark: boolean }): number => {
   if (state === 'unserved') return where === undefined ? 4 : 3;
   if (state === 'unknown') return isDark ? 2 : 1;
   return 0;
 };
 
-/** The outage after another check. It eases only after some minutes, so that a link that flaps is news once. */
+/**
+ * Updates the outage's severity after a check. Severity drops only after several minutes, so that a flapping link is
+ * paged only once.
+ */
 export const followGravity = (outage: Outage, { gravity, now }: { gravity: number; now: number }): Outage => {
   const { worst } = outage;
   const at = new Date(now).toISOString();
@@ -27,10 +33,10 @@ export const followGravity = (outage: Outage, { gravity, now }: { gravity: numbe
   return now - Date.parse(worst.easedSince) > relapseMs ? becomes({ gravity, since: outage.since }) : outage;
 };
 
-/** A run sees a turn up to a pass earlier than `Reconcile`, and has paged it then. */
+/** A run detects an escalation up to one pass before `Reconcile` does, so the run's page already covers it. */
 const runIsAheadMs = 1.5 * minuteMs;
 
-/** Since when the outage is worse than it was at its last page. Undefined if it is not. */
+/** Returns when the outage escalated, or undefined if it has not escalated since its last page. */
 export const worseSince = (outage: Outage): number | undefined => {
   const { worst } = outage;
   const last = pagesSinceEnd(outage).at(-1);

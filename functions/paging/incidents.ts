@@ -7,10 +7,10 @@ import { isEnd, pagesSinceEnd, wasEndPaged } from './outage-log.ts';
 
 export type { Trouble };
 
-/** The troubles that end with an outage. */
+/** The alerts that are resolved when an outage ends. */
 export const outageTroubles = ['ALARM', 'APPROVE', 'HELD', 'HELP'] as const;
 
-/** The kinds of pages that need a person, even if no later page reports an end. */
+/** The page kinds that need an operator's attention, even if no later page resolves them. */
 const waking: readonly PageKind[] = [
   'began',
   'question',
@@ -23,14 +23,14 @@ const waking: readonly PageKind[] = [
   'test',
 ];
 
-/** The incidents that a page opens and resolves. Pure. */
+/** Returns the incidents that a page opens and resolves. Pure. */
 export const incidentsOf = (page: Page): Incidents => {
   const { kind, caches, datastore = caches ? severalCaches : 'unknown', region, opens, ends = [], execution } = page;
   const keyOf = (what: string): string => `failover/${datastore}/${region}/${what}`;
   const resolves = ends.map(keyOf);
   if (!(page.wakes ?? (opens !== undefined || waking.includes(kind)))) return { resolves };
   if (opens !== undefined) return { opens: { key: keyOf(opens), closedBy: 'page' }, resolves };
-  // An incident that somebody forgot to resolve must not swallow the page of the next run.
+  // The key is unique per run, so that an incident left open by mistake cannot suppress the next run's page.
   const { occasion = execution && executionNameOf(execution) } = page;
   const word = kind.toUpperCase();
   return { opens: { key: keyOf(occasion ? `${word}/${occasion}` : word), closedBy: 'person' }, resolves };
@@ -38,15 +38,18 @@ export const incidentsOf = (page: Page): Incidents => {
 
 interface Noted {
   readonly topic: Topic;
-  /** The outage before the page. */
+  /** The outage record before this page. */
   readonly before: Outage | undefined;
-  /** Whether the page is noted in the outage. Only then will `Reconcile` page an end. */
+  /** Whether the page is recorded in the outage. `Reconcile` sends a resolution only for recorded pages. */
   readonly isNoted: boolean;
-  /** Set if the page must wake people although an incident of its trouble is open: the time that names its own. */
+  /**
+   * Set if the page must open a new incident although its alert is already open. The time becomes part of the dedup
+   * key.
+   */
   readonly wakesAt?: Date | undefined;
 }
 
-/** The troubles that a page about an outage opens and ends. Pure. */
+/** Returns the alerts that an outage page opens and resolves. Pure. */
 export const troublesOf = (page: Page, { topic, before, isNoted, wakesAt }: Noted): Pick<Page, 'opens' | 'ends'> => {
   const open = openIncidents(before);
   const ending = (troubles: readonly Trouble[]) => [...new Set([...troubles, ...(page.ends ?? [])])];
@@ -54,31 +57,31 @@ export const troublesOf = (page: Page, { topic, before, isNoted, wakesAt }: Note
     const isNoneOpen = open.length === 0 && (plannedMoves.includes(page.kind) || (before && wasEndPaged(before)));
     // A difference may outlast the outage.
     const opens = page.opens?.startsWith('DIFFERENCE/') ? page.opens : undefined;
-    // The journal may have missed a page, so an end resolves every key that an outage can have.
+    // The journal may have missed a page, so the final page resolves every dedup key that an outage can have.
     const separation = open.includes('APPROVE') ? (['SEPARATE'] as const) : [];
     return { opens, ends: ending(isNoneOpen ? [] : [...outageTroubles, ...separation, ...open]) };
   }
   if (!isNoted || page.wakes === false) return { opens: undefined, ends: page.ends };
-  // People have acknowledged the incident of the first question. So a separation needs its own to wake them.
+  // The first approval request's incident is already acknowledged, so a separation request opens a separate one.
   const trouble = page.opens === 'SEPARATE' ? page.opens : troubleOf(topic);
   const further = open.filter((key) => key.startsWith(`${trouble}/`));
   if (wakesAt && open.includes(trouble)) return { opens: `${trouble}/${wakesAt.toISOString()}`, ends: ending(further) };
-  // A promotion resolves the earlier incidents of its outage. What goes wrong afterwards must wake them again.
+  // A promotion resolves the outage's earlier incidents, so that any later failure alerts the on-call engineer again.
   const answered = topic === 'began' ? open.filter((key) => !key.startsWith('ALARM')) : [];
   return { opens: further[0] ?? trouble, ends: ending(answered) };
 };
 
-/** The incidents of an outage that are open after a page. */
+/** Returns the outage's alerts that are still open after a page. */
 export const incidentsAfter = ({ opens, ends }: Page, before: Outage | undefined): readonly Trouble[] =>
   [...new Set([...openIncidents(before), opens ?? []].flat())].filter((key) => isTrouble(key) && !ends?.includes(key));
 
-/** The troubles of an outage whose incidents no page has resolved. */
+/** Returns the outage's alerts that no page has resolved yet. */
 export const openIncidents = (outage: Outage | undefined): readonly Trouble[] =>
   outage?.incidents?.filter(isTrouble) ?? (outage ? pagesSinceEnd(outage).map(({ topic }) => troubleOf(topic)) : []);
 
 const isTrouble = (key: string): key is Trouble => /^(ALARM|APPROVE|HELD|HELP|SEPARATE)(\/|$)/.test(key);
 
-/** These pages also come when nothing was wrong. */
+/** These pages are also sent when there was no outage. */
 const plannedMoves: readonly PageKind[] = ['switchedOver', 'restored', 'ledTo'];
 
 const troubleOf = (topic: string): TroubleWord => {

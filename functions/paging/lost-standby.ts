@@ -2,17 +2,21 @@ import type { Outage, Standing } from '../contract/journal.ts';
 import { reasonOf } from '../problems/problem.ts';
 import { minuteMs } from '../shared/time.ts';
 
-/* What another datastore or cache of this Region shows of a standby Region that has not answered since some time. */
+/*
+ * Checks whether another datastore or cache in this Region has already reported the same unresponsive standby Region.
+ */
 
-/** The passes of two of them notice one loss at most this far apart. An older or newer trouble is another one. */
+/**
+ * Two datastores or caches detect the same loss at most this far apart. Anything earlier or later is a separate event.
+ */
 const sameLossMs = 3 * minuteMs;
 
 export const isSameLoss = (one: string, other: string): boolean =>
   Math.abs(Date.parse(one) - Date.parse(other)) <= sameLossMs;
 
 /**
- * Whether its primary was in that Region, and its outage has woken people. The `ALARM` of a backed-up cache is quiet only
- * if a grouped page has woken them.
+ * Whether the other entry's primary was in the lost Region and its outage opened an incident. A backed-up cache's
+ * `ALARM` skips the incident only if a grouped page has already opened one.
  */
 export const hasWokenSince = (
   outage: Outage | undefined,
@@ -22,7 +26,7 @@ export const hasWokenSince = (
   isSameLoss(outage.since, since) &&
   outage.told.some(({ topic, isQuiet }) => !isQuiet || (isBackedUp && topic === 'began'));
 
-/** Whether it has lost its last standby too, and still finds the problem that says so. */
+/** Whether the other entry also lost its last standby and still reports that problem. */
 export const missesStandbySince = (
   standing: readonly Standing[] | undefined,
   { reason, since }: { readonly reason: string; readonly since: string },

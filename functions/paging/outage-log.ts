@@ -2,11 +2,11 @@ import type { Outage, ReconcileMemory } from '../contract/journal.ts';
 import { rowOf } from '../problems/problem.ts';
 import { minuteMs } from '../shared/time.ts';
 
-/** If clients fail again within this time after they were served, it is still the same outage. */
+/** A failure within this time after recovery counts as the same outage. */
 export const relapseMs = 10 * minuteMs;
 const maxPages = 8;
 
-/** The subject of a page about an outage. The text after the colon has details, such as the guards that hold a run. */
+/** The topic of an outage page. The text after the colon adds details, such as the guards that block a run. */
 export type Topic = 'began' | 'difference' | 'question' | 'over' | 'follows' | `held:${string}` | `failed:${string}`;
 
 /** Whether a page on this topic reports the end of an outage. */
@@ -21,35 +21,38 @@ interface OutageCheck {
   /** When the checks began to fail. */
   readonly since: number;
   readonly now: number;
-  /** This Region is a secondary again, so it no longer waits for the Region that it had replaced. */
+  /** This Region is a secondary again, so it no longer waits for the Region that it replaced. */
   readonly isReplaced?: boolean;
 }
 
-/** The journal's outage after another check. Undefined if there is none to keep. */
+/** Returns the outage record after another check, or undefined if there is nothing to keep. */
 export const followOutage = (
   before: Outage | undefined,
   { isServed, since, now, isReplaced }: OutageCheck,
 ): Outage | undefined => {
   if (!isServed) return before?.downSince && !before.servedSince ? before : begin(before, { since, now });
-  // If nobody was paged about this outage, its end needs no page either.
+  // If the outage was never paged, its end does not need a page either.
   if (!before || isUnknownToPeople(before)) return undefined;
   if (!before.servedSince) return servedFrom(before, endBeforeRelapse(before) ?? instant(now));
   return hasEnded(before, now) && wasEndPaged(before) && (isReplaced || !awaitsReplaced(before)) ? undefined : before;
 };
 
-/** An earlier outage whose end was never paged leaves its incidents to the next one. */
+/** If the end of an earlier outage was never paged, the next outage inherits its incidents. */
 const isUnknownToPeople = ({ told, incidents = [] }: Outage): boolean => told.length + incidents.length === 0;
 
 const servedFrom = (outage: Outage, servedSince: string): Outage =>
   changed(outage, { downSince: undefined, servedBefore: undefined, servedSince });
 
-/** The paged end of an outage, if the relapse after it was never paged. Such a relapse does not move the end. */
+/**
+ * Returns the end time that was already paged, if the relapse after it was never paged. Such a relapse does not change
+ * the end time.
+ */
 const endBeforeRelapse = (outage: Outage): string | undefined =>
   wasEndPaged(outage) ? outage.servedBefore : undefined;
 
 /**
- * The journal's outage during a switchover. Its pause is no outage and no relapse. So one that began after
- * `movingSince` is removed, unless people were paged about it.
+ * Returns the outage record during a switchover. The write pause is neither an outage nor a relapse, so a failure that
+ * began after `movingSince` is removed, unless it was already paged.
  */
 export const duringMove = (before: Outage | undefined, movingSince: number): Outage | undefined => {
   if (before?.downSince === undefined || Date.parse(before.downSince) < movingSince) return before;
@@ -58,32 +61,35 @@ export const duringMove = (before: Outage | undefined, movingSince: number): Out
   return servedSince === undefined ? before : servedFrom(before, servedSince);
 };
 
-/** Whether the end of the outage was paged, and the Region that was replaced is not back yet. */
+/** Whether the end of the outage was paged but the replaced Region has not returned yet. */
 export const awaitsReplaced = ({ replaced, told }: Outage): boolean =>
   replaced !== undefined && told.at(-1)?.topic === 'over';
 
-/** Whether clients have been served for so long that a new failure is another outage. */
+/** Whether clients have been able to write for long enough that a new failure counts as a new outage. */
 export const hasEnded = ({ servedSince }: Outage, now: number): boolean =>
   servedSince !== undefined && now - Date.parse(servedSince) > relapseMs;
 
-/** The name of the error, if the outage was noted only because a run failed, while no check had failed. */
+/** Returns the error name if the outage was recorded only because a run failed, without any failed check. */
 export const errorThatOpenedOutage = ({ since, told }: Outage): string | undefined => {
-  // A page from before this outage may have been kept.
+  // The record may still contain a page from before this outage.
   const first = told.find(({ at }) => at >= since);
   return first?.at === since && isFailure(first.topic) ? first.topic.slice('failed:'.length) : undefined;
 };
 
-/** The pages that were sent after the last page about an end. */
+/** Returns the pages sent since the last end-of-outage page. */
 export const pagesSinceEnd = ({ told }: Outage): Outage['told'] =>
   told.slice(told.findLastIndex(({ topic }) => isEnd(topic)) + 1);
 
-/** Whether the last page said that the outage is over. */
+/** Whether the latest page reported the end of the outage. */
 export const wasEndPaged = ({ told }: Outage): boolean => isEnd(told.at(-1)?.topic);
 
-/** Other pages wait at most this long for the page about the end, which a Region that does not follow may delay. */
+/**
+ * The longest that other pages wait for the end-of-outage page, which a Region that has not picked up the new primary
+ * can delay.
+ */
 const endDueMs = 5 * minuteMs;
 
-/** Whether clients are served again, and the page that says so is about to be sent. */
+/** Whether clients can write again and the end-of-outage page is about to be sent. */
 export const isEndPending = (outage: Outage, now: number): boolean =>
   outage.servedSince !== undefined && now - Date.parse(outage.servedSince) < endDueMs && !wasEndPaged(outage);
 
@@ -94,7 +100,7 @@ const begin = (before: Outage | undefined, { since, now }: { since: number; now:
   return {
     since: instant(since),
     downSince: instant(since),
-    // The new outage still waits for a replaced Region that is not back.
+    // The new outage keeps waiting for a replaced Region that has not returned.
     ...(before && awaitsReplaced(before) ? { replaced: before.replaced, told: before.told.slice(-1) } : { told: [] }),
     ...(before?.incidents && { incidents: before.incidents }),
     revision: (before?.revision ?? 0) + 1,
@@ -113,22 +119,22 @@ const changed = (outage: Outage, parts: Partial<Outage>): Outage => {
   };
 };
 
-/** Whether a series of failed checks began after the outage was over: a new outage, or a relapse. */
+/** Whether a series of failed checks began after the outage ended, which makes it a new outage or a relapse. */
 export const isAfter = (outage: Outage | undefined, since: number | undefined): boolean =>
   outage?.servedSince !== undefined && since !== undefined && since > Date.parse(outage.servedSince);
 
 interface NewPage {
   readonly topic: Topic;
   readonly now: number;
-  /** When the checks began to fail. If undefined, the page belongs to the noted outage, unless a run failed. */
+  /** When the checks began to fail. If undefined, the page belongs to the recorded outage, unless a run failed. */
   readonly since?: number | undefined;
   readonly replaced?: string | undefined;
   readonly incidents?: Outage['incidents'];
-  /** The page opened no incident. */
+  /** The page did not open an incident. */
   readonly isQuiet?: boolean;
 }
 
-/** The outage with one more page. If there is none yet, the page begins one. */
+/** Adds a page to the outage record, and starts a new record if there is none. */
 export const notePaged = (
   before: Outage | undefined,
   { topic, now, since, replaced, incidents, isQuiet }: NewPage,
@@ -137,7 +143,7 @@ export const notePaged = (
   const outage = before && !isAfter(before, beganAt) ? before : begin(before, { since: beganAt ?? now, now });
   const told = [...outage.told, { topic, at: instant(now), ...(isQuiet && { isQuiet }) }].slice(-maxPages);
   const isOver = topic === 'over';
-  // That a Region follows is paged once. A later end of the same outage does not wait for it again.
+  // The old Region's return is paged only once. If the same outage ends again later, it does not wait for that Region.
   const hasFollowed = outage.told.findLast((page) => isEnd(page.topic))?.topic === 'follows';
   return changed(outage, {
     told,
@@ -150,8 +156,8 @@ export const notePaged = (
 };
 
 /**
- * Notes the page of a difference, if no other page has reported the outage. Only an outage with a noted page gets a page
- * at its end, with its duration and its loss.
+ * Records a difference page in the outage if no other page has reported it. Only an outage with a recorded page gets a
+ * final page with its duration and data loss.
  */
 export const noteDifference = (outage: Outage, differences: ReconcileMemory['standing'] = []): Outage => {
   const { downSince } = outage;

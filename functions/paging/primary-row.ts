@@ -7,25 +7,31 @@ import { formatEpoch } from '../shared/epoch.ts';
 import type { Observation } from '../state/observation.ts';
 import { clientsLine } from './lead/lead.ts';
 
-/** What one check has seen of a datastore or cache. Only a datastore has `groups` and a `successor`. */
+/** One check's observation of a datastore or cache. Only a datastore has `groups` and a `successor`. */
 interface Seen extends Pick<Observation, 'here' | 'name' | 'published'>, Partial<Pick<Observation, 'groups'>> {
-  /** Undefined if nothing is published, so that no test write was made. */
+  /** Undefined if nothing is published, in which case no test write was made. */
   readonly availability: Availability | undefined;
   readonly successor?: Successor | undefined;
 }
 
 /**
- * A row of the dashboard's first table: the primary that this Region publishes, and all that speaks against it. A Region
- * that is cut off may have been replaced without knowing it, so a row is `ok` only if every Region's parameter agrees.
+ * Builds a row of the dashboard's first table: the primary that this Region publishes, and any conflicting evidence. A
+ * partitioned Region may have been replaced without detecting it, so a row is `ok` only if every Region's parameter
+ * agrees.
  */
 export const primaryRow = (seen: Seen): PrimaryRow => {
-  const { here, name, published, availability = { state: 'unknown', detail: 'no parameter is published here' } } = seen;
+  const {
+    here,
+    name,
+    published,
+    availability = { state: 'unknown', detail: 'no parameter is published in this Region' },
+  } = seen;
   const own = valueIfAnswered(published.get(here));
   const rivals = claimsIn(seen).filter(({ primary }) => primary !== own?.primaryRegion);
   const doubts = [
-    ...rivals.map(({ source, primary }) => `${source} names ${primary}`),
+    ...rivals.map(({ source, primary }) => `${source} reports ${primary}`),
     ...[...published].flatMap(([region, result]) =>
-      valueIfAnswered(result) ? [] : `no parameter was read in ${region}`,
+      valueIfAnswered(result) ? [] : `could not read a parameter in ${region}`,
     ),
   ];
   const isWell = doubts.length === 0 && availability.state === 'served' && !areAnyStranded(availability.dns);
@@ -39,7 +45,7 @@ export const primaryRow = (seen: Seen): PrimaryRow => {
   };
 };
 
-/** Each source that names a primary. */
+/** Lists each source that reports a primary. */
 const claimsIn = ({ published, groups, successor }: Seen): readonly { source: string; primary: string }[] => [
   ...[...published].flatMap(([region, result]) => {
     const primary = valueIfAnswered(result)?.primaryRegion;

@@ -5,11 +5,12 @@ import type { RunState } from '../contract/run-state.ts';
 import type { Silence } from './silence.ts';
 
 /**
- * Why a run does not page its end. Undefined if it does: it changed something, or a person started or answered it.
+ * Returns the reason that a run's result is not paged. Undefined if it is paged, because the run changed something or
+ * an operator started or responded to it.
  */
 export const whyRunIsSilent = ({ run, approval, unapproved }: RunState, { outcome }: Outcome): Silence | undefined => {
   if (isDryRun(run) && isGdfDryRun(run.execution.name)) return 'GdfShowsIt';
-  // A game day starts such a run again, and reports to people at its end.
+  // A game day retries such a run and reports the result when it finishes.
   if (run.requestedBy === gameDayRequester && outcome === 'held') return 'GameDayReports';
   const wasAnswered = approval !== undefined || unapproved?.Error === 'ApprovalDeclined';
   return run.trigger !== 'automatic' || outcome !== 'held' || wasAnswered ? undefined : 'ReconcilePages';

@@ -3,7 +3,7 @@ import type { Ports } from '../ports.ts';
 import { lastPagedAt } from '../problems/memory.ts';
 import { nameOf, type Problem } from '../problems/problem.ts';
 
-/** Why a page is not sent, or not yet. README.md in this folder has a row for each code. */
+/** The reasons why a page is suppressed or delayed. README.md in this folder has a row for each code. */
 export const silences = [
   'NotLasting',
   'AlreadyPaged',
@@ -21,7 +21,7 @@ export const silences = [
 ] as const;
 export type Silence = (typeof silences)[number];
 
-/** Why the notifier does not page a problem that was found. */
+/** Returns the reason that the notifier does not page a detected problem. */
 export const whyNotDue = (problem: Problem, standing: readonly Standing[]): Silence => {
   if (lastPagedAt({ standing }, nameOf(problem))) return 'AlreadyPaged';
   return problem.isMuted ? 'OtherPageTells' : 'NotLasting';
@@ -34,5 +34,5 @@ interface Unsent {
   readonly reason: Silence;
 }
 
-/** Writes the one line by which people find out why they were not paged. */
+/** Writes the log line that tells an operator why no page was sent. */
 export const logSilence = ({ log }: Pick<Ports, 'log'>, unsent: Unsent): void => log.info('no page', { ...unsent });

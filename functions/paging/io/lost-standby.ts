@@ -14,19 +14,24 @@ interface Round {
   readonly name: string;
   readonly found: readonly Problem[];
   readonly standing: readonly Standing[] | undefined;
-  /** For a cache whose clients may have come from the missing Region: when people moved them here. */
+  /**
+   * For a cache whose clients may have come from the unreachable Region: when an operator moved them to this Region.
+   */
   readonly movedAt?: string | undefined;
-  /** For a datastore: a failover has replaced the missing Region. */
+  /** For a datastore: whether a failover has replaced the unreachable Region. */
   readonly isReplaced?: boolean;
 }
 
-/** The problem that says that no other Region could take over. A cache under `backups` has only one other Region. */
+/**
+ * Returns the problem that means that no other Region could take over. A cache under `backups` has only one other
+ * Region.
+ */
 const reasonFor = ({ datastores }: Config, name: string): ProblemName =>
   Object.hasOwn(datastores, name) ? 'NoStandby' : 'StandbyAway';
 
 /**
- * The problems of a pass, in which the loss of the last standby wakes people. With `fewerWakes` the return of that Region
- * wakes nobody, so its absence must. The journal is read only when the page is due. Never rejects.
+ * Returns the problems of a pass, with the loss of the last standby marked as urgent. With `fewerWakes`, that Region's
+ * return does not open an incident, so its loss must. Reads the journal only when the page is due. Never rejects.
  */
 export const withLostStandby = async (ports: Reading, round: Round): Promise<readonly Problem[]> => {
   const { config, name, found, standing = [] } = round;
@@ -37,19 +42,19 @@ export const withLostStandby = async (ports: Reading, round: Round): Promise<rea
     ...reviewed.standing.find((one) => lost && one.reason === nameOf(lost)),
   };
   if (since === undefined) return found;
-  // By the time of the daily reminder, the journal has dropped the outages that woke people.
+  // By the time the daily reminder is due, the journal has dropped the outages that opened an incident.
   const isOldNews = config.fewerWakes === 'grouped' && (round.isReplaced || pagedAt >= since);
   if (isOldNews || (await isKnown(ports, { ...round, since }))) return found;
   return found.map((problem) => (problem === lost ? { ...problem, wakes: true } : problem));
 };
 
 /**
- * One lost Region is one trouble, whatever it held. Of all that miss it, the first in the configuration wakes people,
- * unless an outage has done so. What cannot be read counts as unknown to people.
+ * A lost Region opens only one incident, however many datastores and caches it hosted. The first affected entry in the
+ * configuration opens it, unless an outage already has. An entry that cannot be read counts as not yet reported.
  */
 const isKnown = async ({ journal }: Reading, round: Round & { since: string }): Promise<boolean> => {
   const { config, name, since, movedAt } = round;
-  // After a restore for a lost Region, this Region misses the other one from its first pass on.
+  // After a restore away from a lost Region, this Region detects that loss from its very first pass.
   if (movedAt !== undefined && isSameLoss(movedAt, since)) return true;
   const all = [...Object.keys(config.datastores), ...Object.keys(config.backups ?? {})];
   for (const earlier of all.slice(0, all.indexOf(name))) {

@@ -7,26 +7,30 @@ import { canonical } from '../../state/published-parameter.ts';
 import type { Page } from '../pages/page.ts';
 import { type Silence, whyNotDue } from '../silence.ts';
 
-/** What one pass of `Reconcile`, `WatchCaches`, `MeasureBackups` or `Restart` hands to the notifier. */
+/** The notifier's input from one pass of `Reconcile`, `WatchCaches`, `MeasureBackups` or `Restart`. */
 interface Round<T extends Problem> {
   readonly found: readonly T[];
   readonly standing: readonly Standing[] | undefined;
-  /** Stores the memory. It need not write what is stored already. */
+  /** Stores the active alerts. It may skip the write if nothing has changed. */
   readonly remember: (standing: readonly Standing[]) => Promise<void>;
   readonly pageOf: (problem: T) => Page;
-  /** The page about problems that are over. Absent while "OK" would mislead, because clients may be unable to write. */
+  /**
+   * Builds the page for resolved problems. Undefined while clients may be unable to write, because "OK" would be
+   * misleading.
+   */
   readonly endOf: ((names: readonly string[], remaining: readonly string[]) => Page) | undefined;
-  /** Gets the reason for each page that is not sent. */
+  /** Called with the reason for each page that is not sent. */
   readonly onSilence?: (about: string, reason: Silence) => void;
-  /** When the end of an outage was paged. That page covers the problems that ended with the outage. */
+  /** When the end of an outage was paged. That page also covers the problems that were resolved with the outage. */
   readonly endPagedAt?: string | undefined;
 }
 
 /**
- * The one notifier of problems that last. It pages each once it has lasted, again while it lasts, and when it is over.
+ * The shared notifier for ongoing problems. It pages a problem once it has persisted, repeats the page while the
+ * problem lasts, and reports its resolution.
  *
- * It stores what was found before it pages, so a journal that fails causes no flood. It stores each page after SNS has
- * taken it, so a page that fails is sent in the next pass.
+ * Problems are stored before they are paged, so a failing journal cannot cause a flood of pages. Each page is recorded
+ * only after SNS has accepted it, so a failed page is retried in the next pass.
  */
 export const notifyProblems = async <T extends Problem>(
   { clock, pager }: Pick<Ports, 'clock' | 'pager'>,
@@ -45,7 +49,7 @@ export const notifyProblems = async <T extends Problem>(
   }
   const rest = standing.filter((one) => !over.includes(one));
   const remaining = pagedProblems(rest).map(({ reason }) => reason);
-  // The fault may only have changed its name, and is about to be paged again.
+  // The same fault may have reappeared under another name, and be about to be paged again.
   const isUntold = (one: T): boolean =>
     !isDaily(one) && Number.isFinite(delayOf(one)) && !remaining.includes(nameOf(one));
   if (over.length === 0) return;
@@ -53,8 +57,8 @@ export const notifyProblems = async <T extends Problem>(
   const { news, covered } = Object.groupBy(over, (one) => (isCovered(one, endPagedAt) ? 'covered' : 'news'));
   const namesOf = (ended: readonly Standing[]): string[] => ended.map(({ reason }) => reason);
   if (news) await pager.page(endOf(namesOf(news), remaining));
-  // An incident that stays open would swallow the next page of its problem, so a refused end is sent again. The adapter
-  // logs the refusal: a pager's topic that fails must not fail each pass.
+  // An incident left open would suppress the problem's next page, so a rejected resolution is retried. The adapter logs
+  // the rejection, because a failing pager topic must not fail every pass.
   const unresolved = await (covered &&
     pager.resolve(endOf(namesOf(covered), remaining)).then(
       () => [],
@@ -63,7 +67,10 @@ export const notifyProblems = async <T extends Problem>(
   await remember([...(unresolved ?? []), ...rest]);
 };
 
-/** Keeps the memory in the journal's item of `Reconcile`, beside the `rest` of that item. Writes only what is new. */
+/**
+ * Stores the active alerts in the `Reconcile` journal item, together with the `rest` of that item. Writes only if
+ * something changed.
+ */
 export const rememberIn = (
   journal: Ports['journal'],
   { stored, rest }: { readonly stored: ReconcileMemory | undefined; readonly rest: ReconcileMemory },
@@ -76,6 +83,6 @@ export const rememberIn = (
   };
 };
 
-/** The pass that paged the end of the outage may have seen the problem itself. The next pass comes a minute later. */
+/** The pass that paged the end of the outage may still have detected the problem. The next pass runs a minute later. */
 const isCovered = ({ lastSeenAt, pagedAt = '' }: Standing, endPagedAt: string | undefined): boolean =>
   endPagedAt !== undefined && pagedAt <= endPagedAt && Date.parse(lastSeenAt) - Date.parse(endPagedAt) <= minuteMs / 2;

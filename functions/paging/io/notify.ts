@@ -15,23 +15,23 @@ export type PagingPorts = Pick<Ports, 'clock' | 'journal' | 'log' | 'pager'>;
 interface News {
   readonly datastore: DatastoreName;
   readonly topic: Topic;
-  /** Somebody waits for this page, so it is sent even if people know its content already. */
+  /** Someone is waiting for this page, so it is sent even if it repeats an earlier one. */
   readonly skipsDeduplication?: boolean;
-  /** A new question, or worse news. The page is sent at once, and opens an incident of its own. */
+  /** Set for a new approval request or an escalation. The page is sent immediately and opens a new incident. */
   readonly wakesAgain?: boolean | undefined;
   /** When the checks began to fail, as Unix time in milliseconds. */
   readonly since?: number | undefined;
   /** The Region that was replaced by a failover. */
   readonly replaced?: Region | undefined;
-  /** When the switchover began that this page reports, as Unix time in milliseconds. */
+  /** When the reported switchover began, as Unix time in milliseconds. */
   readonly movingSince?: number | undefined;
-  /** Makes the page, from the times when the outage began and ended, and a game day's pause, as far as the journal has them. */
+  /** Builds the page from the outage's start and end times and any game day pause, where the journal has them. */
   readonly page: (outage: string | undefined, servedSince: string | undefined, pause?: GameDayPause) => Page;
 }
 
 /**
- * Pages people about a datastore, unless they know the news already, and notes the page in the journal. Rejects if SNS
- * refuses the page. If the journal fails, only the note is lost, so people may be paged twice.
+ * Sends a page about a datastore, unless it would be a duplicate, and records it in the journal. Rejects if SNS rejects
+ * the page. If the journal fails, only the record is lost, so the page may be sent twice.
  */
 export const pageOnce = async (ports: PagingPorts, news: News): Promise<boolean> => {
   const { datastore, topic, skipsDeduplication, wakesAgain, since, page } = news;
@@ -45,21 +45,24 @@ export const pageOnce = async (ports: PagingPorts, news: News): Promise<boolean>
   const isOpen = before !== undefined && !hasEnded(before, now);
   const named = since === undefined && !isOpen ? undefined : notePaged(before, { topic, now, since }).since;
   const made = page(named, before?.servedSince, gameDayPause);
-  // A dry run that somebody asked for is no news about an outage, and must not delay the page of a real hold.
+  // A manual dry run is not an outage update, and must not delay the page for a run that really is held.
   const isNoted = isWorthNoting(news, before) && !(skipsDeduplication && made.kind === 'dryRun');
-  // An earlier outage whose end was never paged has left its incidents open.
+  // If the end of an earlier outage was never paged, its incidents are still open.
   const isNew = wakesAgain || (before !== undefined && pagesSinceEnd(before).length === 0);
   const troubles = troublesOf(made, { topic, before, isNoted, wakesAt: isNew ? new Date(now) : undefined });
   const sent = { ...(gameDayPause && { gameDay: { pause: gameDayPause, now } }), ...made, ...troubles };
   await ports.pager.page(sent);
   if (isNoted)
     await noteNews(ports, { ...news, sent }, before).catch((error: unknown) => {
-      ports.log.warn('the page could not be noted', { datastore, reason: String(error) });
+      ports.log.warn('could not record the page', { datastore, reason: String(error) });
     });
   return true;
 };
 
-/** `Reconcile` may have noted the pause of a switchover as an outage, and a page would keep that note. Never rejects. */
+/**
+ * `Reconcile` may have recorded a switchover's write pause as an outage, and paging would make that record stick. Never
+ * rejects.
+ */
 const forgetPause = async (
   { journal }: PagingPorts,
   { datastore, movingSince }: News,
@@ -70,7 +73,10 @@ const forgetPause = async (
   return to;
 };
 
-/** A failure is always noted, because its end is paged. An answer after the end of an outage is no news about it. */
+/**
+ * A failure is always recorded, because its resolution is paged. A response to an approval request after the outage has
+ * ended is not recorded.
+ */
 const isWorthNoting = ({ topic, since, replaced }: News, before: Outage | undefined): boolean => {
   const isOfOutage = before !== undefined || since !== undefined || replaced !== undefined;
   const isOver = before?.servedSince !== undefined && !isAfter(before, since);
@@ -86,7 +92,7 @@ const readNotes = async ({ journal, log }: PagingPorts, datastore: DatastoreName
   }
 };
 
-/** An attempt fails if somebody else changes the outage at the same moment. */
+/** An attempt fails if another writer changes the outage record concurrently. */
 const maxAttempts = 3;
 
 const noteNews = async (
@@ -104,13 +110,13 @@ const noteNews = async (
   }
 };
 
-/** Which ways of notifying worked, and why the others did not. */
+/** The notification channels that succeeded, and why the others failed. */
 export interface Notified {
   readonly notified: string[];
   readonly failed: { readonly way: string; readonly reason: string }[];
 }
 
-/** Tries every way in its order. A failure is logged, and never stops the next way. */
+/** Tries each channel in order. A failure is logged and never blocks the next channel. */
 export const notifyAll = async (
   log: Ports['log'],
   ways: Readonly<Record<string, () => Promise<unknown>>>,
@@ -129,7 +135,7 @@ export const notifyAll = async (
   return outcome;
 };
 
-/** Throws if people could not be paged. For a step that is repeated until they are. */
+/** Throws if the page could not be sent to SNS. For steps that are retried until it is. */
 export const throwIfNobodyNotified = (failed: Notified['failed']): void => {
   const people = failed.find(({ way }) => way === 'people');
   if (people) throw new Error(`the page could not be sent: ${people.reason}`);

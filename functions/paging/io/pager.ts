@@ -1,10 +1,10 @@
-// biome-ignore-all lint/style/noRestrictedImports: This is an adapter. In aws/, it could not import the texts of pages.
+// biome-ignore-all lint/style/noRestrictedImports: This is an adapter. It is not in aws/ because it imports the page texts.
 import { topics } from '../../aws/topics.ts';
 import type { Adapter } from '../../middleware/runtime.ts';
 import type { Pager } from '../../ports.ts';
 import { type Message, type Page, renderPage } from '../pages/page.ts';
 
-/** Prints each page for this deployment, and sends it to this Region's topics. */
+/** Renders each page for this deployment and publishes it to this Region's topics. */
 export const pager: Adapter<Pager> = (runtime) => {
   const { config } = runtime.settings;
   const sns = topics(runtime);

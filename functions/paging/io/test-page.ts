@@ -4,7 +4,10 @@ import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
 import { testPage } from '../pages/test-page.ts';
 
-/** Sends a test page through every topic of this Region, as any other page is sent. Never rejects for a topic. */
+/**
+ * Sends a test page to every topic in this Region, by the same path as a real page. A failing topic does not cause a
+ * rejection.
+ */
 export const sendTestPage = async (
   { clock, pager, subscribers }: Pick<Ports, 'clock' | 'pager' | 'subscribers'>,
   {

@@ -5,37 +5,40 @@ import type { Move } from '../../contract/page.ts';
 import { gdfCommand } from '../pages/gdf-command.ts';
 import type { Cache } from './groups.ts';
 
-/** What a move leaves to do, even if all goes well. All of it is pure. */
+/** Follow-up tasks that remain even after a successful cutover. Pure. */
 
 export const restartClients = (cache: Cache | undefined): Advice =>
   stating(
     'RestartClients',
-    `Restart ${cache && hasServices(cache) ? 'the applications that are not listed in ecsServices' : 'your applications'}, unless they follow the endpoint by themselves.`,
+    `Restart ${cache && hasServices(cache) ? 'any applications not listed in ecsServices' : 'your applications'}, unless they pick up the new endpoint automatically.`,
   );
 
-/** A paused Region does not copy the new parameter, so its clients stay with the old primary. */
+/** A paused Region does not copy the new parameter, so its clients keep using the old primary. */
 export const resume = (name: string): Advice =>
-  advice`Automation is paused, and a paused Region does not follow this move. To resume it: ${gdfCommand('resume', name)}`;
+  advice`Automation is paused, so paused Regions will not pick up the new endpoint. To resume it: ${gdfCommand('resume', name)}`;
 
-/** The facts that end the page of a move. They say what services need, and promise no restart. */
+/** The closing facts of a cutover page. They state what the ECS services need without promising a restart. */
 export const moveNotes = (
   move: Move,
   { name, cache }: { name: string; cache: Cache | undefined },
 ): readonly Advice[] => {
   const list = cache && hasServices(cache) ? listOf(cache) : undefined;
   if (move.stage === 'offered')
-    return list ? [`These ECS services get a new host only with a restart, which takes minutes: ${list}.`] : [];
+    return list ? [`These ECS services get a new host only after a restart, which takes minutes: ${list}.`] : [];
   if (move.stage === 'past') return [];
   return [
-    ...(list ? [advice`Listed ECS services: ${list}. To see whether they follow: ${gdfCommand('status', name)}`] : []),
+    ...(list ? [advice`Listed ECS services: ${list}. To check their status: ${gdfCommand('status', name)}`] : []),
     holdApplies,
     ...cooldownLines(move),
   ];
 };
 
-/** The user's own code still names the old primary. No function can see whether it is protected. */
+/**
+ * The user's infrastructure code still specifies the old primary, and no function can tell whether it is protected
+ * against that drift.
+ */
 export const holdApplies =
-  'If Terraform or CloudFormation manages the cache, hold its next apply until you have read the plan: it can undo this move.';
+  'If Terraform or CloudFormation manages the cache, review the plan before the next apply, because it could undo this change.';
 
 const cooldownLines = ({ cooldown }: Move): readonly Advice[] => {
   if (!cooldown?.cooldownSeconds) return [];

@@ -3,7 +3,7 @@ import type { Move } from '../../contract/page.ts';
 import { type Cache, stateOf } from './groups.ts';
 import { regionsWhere } from './reach.ts';
 
-/** The words of line 1. All of it is pure. */
+/** Builds the first line of a page. Pure. */
 
 interface Claim {
   readonly verdict: Verdict;
@@ -12,18 +12,18 @@ interface Claim {
   readonly summary: string | undefined;
   readonly move: Move | undefined;
   readonly outage: string | undefined;
-  /** The warning that listed services may be unable to use the cluster. */
+  /** The warning that the listed ECS services may be unable to use the cluster. */
   readonly serviceCaveat: string | undefined;
 }
 
-/** A verdict that was observed comes before what has happened. Otherwise that is the news, and comes first. */
+/** An observed verdict comes before the summary of the event. Without an observation, the summary comes first. */
 export const firstLine = (claim: Claim): string => {
   const { verdict, groups, summary } = claim;
   const exceptions = groups.flatMap((group) => sentenceOn(group, claim) ?? []);
   const sentences = (): readonly (string | undefined)[] => {
     switch (verdict.state) {
       case 'unaffected':
-        return [summary, 'This does not affect clients now.'];
+        return [summary, 'Clients are not currently affected.'];
       case 'unchecked':
         if (verdict.detail !== undefined) return [summary, `${notChecked}: ${verdict.detail}.`];
         return summary === undefined && exceptions.length === 0 ? [`${notChecked}.`] : [summary, ...exceptions];
@@ -36,51 +36,57 @@ export const firstLine = (claim: Claim): string => {
   return sentences().filter(Boolean).join(' ');
 };
 
-const notChecked = 'Whether clients can write was not checked';
+const notChecked = 'Write availability was not checked';
 
-/** A test write shows that the cache accepts writes. "Clients can write" needs every group too. */
+/**
+ * A test write proves only that the cache accepts writes. "Clients can write" also requires every client group to reach
+ * it.
+ */
 const onCache = (verdict: Observed, { groups, serviceCaveat }: Claim): string => {
   const { state, where, isDoubtful, isLikelyDown } = verdict;
   const detail = verdict.detail.replace(/\.+$/, '');
   if (state === 'unknown')
-    return `${isLikelyDown ? 'Clients probably cannot write' : 'Whether clients can write is not known'}: ${detail}.`;
+    return `${isLikelyDown ? 'Clients probably cannot write' : 'Unknown whether clients can write'}: ${detail}.`;
   if (state === 'unserved')
     return where === undefined
       ? `Clients cannot write: ${detail}.`
-      : `Clients in ${where} cannot write: ${detail}. Clients in other Regions may still write.`;
+      : `Clients in ${where} cannot write: ${detail}. Clients in other Regions may still be able to write.`;
   return stateOf(verdict, groups) === 'served' && serviceCaveat === undefined
     ? `Clients ${isDoubtful ? 'could write at the last check' : 'can write'}: ${detail}.`
     : `The cache ${isDoubtful ? 'accepted writes at the last check' : 'accepts writes'}: ${detail}.`;
 };
 
-/** A group gets a sentence only if something was found about it. */
+/** A client group is mentioned only if there is something to report about it. */
 const sentenceOn = (group: Group, { cache }: Claim): string | undefined => {
   const { kind, state, why } = group;
-  // An existing record keeps its TTL, which no page knows.
-  if (state === 'following') return `Clients of ${group.name} follow after about a minute plus the DNS TTL.`;
+  // An existing DNS record keeps its own TTL, which is not available here.
+  if (state === 'following')
+    return `Clients that use ${group.name} will pick up the new endpoint in about a minute plus the DNS TTL.`;
   if (why === undefined) return undefined;
-  if (kind === 'services') return `Not all ECS services are known to follow: ${why}.`;
-  const target = cache && 'home' in cache ? 'the cluster in use' : 'the primary';
+  if (kind === 'services') return `Some ECS services may not have picked up the new endpoint: ${why}.`;
+  const target = cache && 'home' in cache ? 'the active cluster' : 'the primary';
   return `Clients ${whose[kind](group)} ${verbs[state]} ${target}: ${why}.`;
 };
 
 const whose = {
   parameter: ({ name, mayBeHighest }: Group): string =>
-    `that read ${mayBeHighest ? '' : 'only '}the parameter of ${name}`,
-  dns: ({ name }: Group): string => `of ${name}`,
+    `that read ${mayBeHighest ? '' : 'only '}the parameter in ${name}`,
+  dns: ({ name }: Group): string => `that use ${name}`,
   key: (): string => 'that follow the key',
   region: ({ name }: Group): string => `in ${name}`,
 };
 
-const verbs = { served: 'reach', unserved: 'do not reach', unknown: 'may not reach' };
+const verbs = { served: 'can reach', unserved: 'cannot reach', unknown: 'may be unable to reach' };
 
-/** A page never waits for a read of ECS, so after a move or an outage it says that it has not checked. */
+/** A page never waits for ECS, so after a cutover or an outage it states that the services were not checked. */
 const onServices = ({ verdict, groups, move, outage, serviceCaveat }: Claim): string | undefined => {
   if (verdict.state !== 'served' || serviceCaveat !== undefined) return undefined;
   const silent = regionsWhere(verdict.services, 'isSilent');
-  if (silent.length > 0) return `Whether the ECS services in ${silent.join(' and ')} follow is not known.`;
+  if (silent.length > 0)
+    return `Unknown whether the ECS services in ${silent.join(' and ')} have picked up the new endpoint.`;
   if (!groups.some(({ kind, state, why }) => kind === 'services' && state === 'unknown' && !why)) return undefined;
   const unread = 'The listed ECS services were not checked';
-  if (move?.stage === 'done') return `${unread}: they get a new host only with a restart, which takes minutes.`;
+  if (move?.stage === 'done')
+    return `${unread}. They need a restart to pick up a new endpoint, which takes several minutes.`;
   return outage === undefined ? undefined : `${unread}.`;
 };

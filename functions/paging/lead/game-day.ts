@@ -1,24 +1,25 @@
 import type { GameDayPause } from '../../contract/journal.ts';
 import { minuteMs, timeOf } from '../../shared/time.ts';
 
-/** The pages about the end of an outage come within this time. */
+/** Pages about the end of an outage are sent within this time. */
 const afterPauseMs = 3 * minuteMs;
 
-/** Whether a game day pauses writes now. */
+/** Whether a game day is currently pausing writes. */
 export const isPausing = (pause: GameDayPause | undefined, now: number): boolean =>
   pause !== undefined && now < Date.parse(pause.until);
 
 /**
- * What people must know if a game day causes the outage. The note ends with the last confirmed lease, so the line
- * never explains an outage that has become real.
+ * Tells the reader that a game day is causing the outage. The pause record expires with the last confirmed lease, so a
+ * real outage is never attributed to the game day.
  */
 export const gameDayLines = (pause: GameDayPause | undefined, now: number): readonly string[] => {
   if (!pause || now > Date.parse(pause.until) + afterPauseMs) return [];
   const { gameDay, since, until, givesUpAt } = pause;
-  const limit = givesUpAt === undefined ? '' : ` It gives up at ${timeOf(givesUpAt)}, unless a failover has begun.`;
+  const limit =
+    givesUpAt === undefined ? '' : ` It will time out at ${timeOf(givesUpAt)} unless a failover has started.`;
   return [
     isPausing(pause, now)
-      ? `Game day ${gameDay} causes this outage: it has paused writes since ${timeOf(since)}.${limit} Its verdict says whether writes were lost.`
-      : `Game day ${gameDay} paused writes from ${timeOf(since)} to ${timeOf(until)}. Any later outage is real. Its verdict says whether writes were lost, and whether you must move the primary.`,
+      ? `This outage is caused by game day ${gameDay}, which paused writes at ${timeOf(since)}.${limit} Its report will show whether any writes were lost.`
+      : `Game day ${gameDay} paused writes from ${timeOf(since)} to ${timeOf(until)}. Any later outage is real. The game day report shows whether any writes were lost and whether you need to move the primary.`,
   ];
 };

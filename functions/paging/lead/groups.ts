@@ -5,11 +5,14 @@ import type { DnsClients, DnsName } from '../../contract/dns-clients.ts';
 import { hasServices } from '../../contract/ecs-services.ts';
 import { takeoverOf } from '../../contract/takeover.ts';
 
-/** Who can write: a cache that accepts writes, and the groups of clients that have to reach it. All of it is pure. */
+/** Determines who can write: the cache must accept writes, and each group of clients must be able to reach it. Pure. */
 
 export type Cache = Datastore | BackedUpCache;
 
-/** Every group of a cache. The configuration says which exist, so a group that nobody has read is `unknown`. Without it, some parameter is. */
+/**
+ * Lists every client group of a cache. The configuration defines the groups, and any that was not checked is `unknown`.
+ * Without a configuration, a single parameter group is assumed and reported as `unknown`.
+ */
 export const groupsOf = (verdict: Verdict, cache: Cache | undefined): readonly Group[] => {
   const read = [...(verdict.groups ?? []), ...observedIn(verdict), ...ofServices(verdict.services)];
   const unread = (cache ? configuredIn(cache) : [{ kind: 'parameter' } as const]).map(
@@ -26,11 +29,14 @@ export const stateOf = (verdict: Verdict, groups: readonly Group[]): Availabilit
   return states.every((state) => state === 'served') ? 'served' : 'unknown';
 };
 
-/** The services that keep an outage from being over. Those of a silent Region do not, and nor does its parameter. */
+/**
+ * Returns the services that keep an outage open. Services in an unresponsive Region are ignored, like that Region's
+ * parameter.
+ */
 export const laggingAmong = <Service extends SeenService>(services: readonly Service[]): readonly Service[] =>
   services.filter((each) => !hasHost(each) && !each.isSilent);
 
-/** Whether nothing is left to do for a service. */
+/** Whether a service already uses the current endpoint. */
 export const hasHost = ({ state }: Pick<SeenService, 'state'>): boolean => state === 'follows' || state === 'unchanged';
 
 const isSame = (a: Group, b: Group): boolean => a.kind === b.kind && a.name === b.name;
@@ -46,7 +52,10 @@ const configuredIn = (cache: Cache): readonly Pick<Group, 'kind' | 'name'>[] => 
   ];
 };
 
-/** The groups that a health check reports. Their members are released, in the JSON of `gdf status`. */
+/**
+ * Returns the groups that a health check reports. Their fields are part of the JSON output of `gdf status`, so they
+ * must not change.
+ */
 const observedIn = (verdict: Verdict): readonly Group[] => {
   if (verdict.state === 'earlier') return ofDns(verdict.dns);
   if (verdict.state !== 'served') return [];
@@ -68,9 +77,9 @@ const ofDns = (dns: DnsClients | undefined): readonly Group[] =>
 const byDns: Readonly<Record<DnsName['state'], Pick<Group, 'state' | 'why'>>> = {
   right: { state: 'served' },
   following: { state: 'following' },
-  flagged: { state: 'unserved', why: 'the flag still points them to the refuge' },
+  flagged: { state: 'unserved', why: 'the takeover flag still points them to the takeover Region' },
   elsewhere: { state: 'unserved', why: 'DNS points to another host' },
-  unresolved: { state: 'unserved', why: 'DNS has no such name in this Region' },
+  unresolved: { state: 'unserved', why: 'the name does not resolve in this Region' },
 };
 
 const ofServices = (services: readonly SeenService[] | undefined): readonly Group[] => {

@@ -12,40 +12,43 @@ import { gameDayLines, isPausing } from './game-day.ts';
 import { type Cache, groupsOf, stateOf } from './groups.ts';
 import { pathWarning, serviceWarning, someLackPath } from './reach.ts';
 
-/** What the builder of a page, or a command of gdf, has found. */
+/** The facts that a page builder or a gdf command has collected. */
 export interface Known
   extends Partial<Pick<Page, 'kind' | 'datastore' | 'outage' | 'summary' | 'open' | 'move' | 'gameDay' | 'requests'>> {
   readonly clients: Verdict;
-  /** The most urgent comes first. */
+  /** Sorted by urgency, most urgent first. */
   readonly todos?: readonly Advice[];
-  /** Set by `gdf status`, which reads the problems of every function in every Region. A page knows only its own. */
+  /**
+   * Set by `gdf status`, which reads the problems of every function in every Region. A page covers only its sender's
+   * problems.
+   */
   readonly hasReadAll?: boolean;
 }
 
-/** What a page or a status claims. */
+/** The opening statements of a page or a status report. */
 export interface Lead {
   /** `served` only if every group of clients is known to reach a cache that accepts writes. */
   readonly state: Availability['state'];
   /** The verdict that `line` states. */
   readonly clients: Verdict;
   readonly line: string;
-  /** Line 2. */
+  /** The second line: the next action. */
   readonly todo: Advice;
   readonly isIdle: boolean;
-  /** Further tasks, and then the warnings. Both come before the facts. */
+  /** Additional tasks, followed by the warnings. Both are printed before the facts. */
   readonly moreTodos: readonly Advice[];
   readonly warnings: readonly Advice[];
-  /** These follow the facts. */
+  /** Printed after the facts. */
   readonly notes: readonly Advice[];
 }
 
 /**
- * The first two lines and the caveats: of every page, and of `gdf status`. Pure and total.
+ * Builds the first two lines and the caveats of every page and of `gdf status`. Pure and total.
  *
- * Invariants, which test/functions/paging/lead.test.ts holds:
+ * Invariants, checked by test/functions/paging/lead.test.ts:
  *
- * 1. "Clients can write" needs a read of every group that the configuration has.
- * 2. "Nothing to do" needs that too, and a read of all problems.
+ * 1. "Clients can write" requires that every configured client group was checked.
+ * 2. "Nothing to do" also requires that all problems were read.
  */
 export const leadOf = (known: Known, cache: Cache | undefined): Lead => {
   const { datastore: name = '', summary, move, outage, gameDay, requests = [] } = known;
@@ -58,7 +61,7 @@ export const leadOf = (known: Known, cache: Cache | undefined): Lead => {
   const serviceCaveat = isInLine && cache && question ? (unused ?? someLackPath(cache, question)) : undefined;
   const tasks = tasksOf(known, { clients, cache, check: checkOf(known, { cache, unused, path }) });
   const [todo, ...moreTodos] = tasks.urgent.length > 0 ? tasks.urgent : tasks.later;
-  // gdf observes no clients of a cache that is only the copy of a datastore.
+  // gdf does not check clients for a cache that is only a backup copy of a datastore.
   const isIdle = todo === undefined && known.hasReadAll === true && (state === 'served' || !isObserved(clients));
   return {
     state,
@@ -76,14 +79,14 @@ export const leadOf = (known: Known, cache: Cache | undefined): Lead => {
   };
 };
 
-/** Line 1 alone, for a place that has no configuration at hand. */
+/** Returns only the first line, for callers that do not have the configuration. */
 export const clientsLine = (clients: Verdict): string => leadOf({ clients }, undefined).line;
 
-/** Data arrives again once a game day releases the secondary. It releases the primary later. */
+/** Replication resumes as soon as a game day releases the secondary, but the primary is released later. */
 export const isStillPaused = ({ kind, gameDay }: Known): boolean =>
   kind === 'over' && gameDay !== undefined && isPausing(gameDay.pause, gameDay.now);
 
-const pausedByGameDay: Verdict = { state: 'unserved', detail: 'a game day still pauses their writes' };
+const pausedByGameDay: Verdict = { state: 'unserved', detail: 'a game day is still pausing writes' };
 
 interface Found {
   readonly clients: Verdict;
@@ -100,7 +103,7 @@ const tasksOf = (known: Known, { clients, cache, check }: Found): Record<'urgent
     isStillPaused(known) ? wordsOf({ code: 'FollowGameDay' }) : ofVerdict,
     ...todos,
     open.length > 0 &&
-      `Still open: ${open.join(', ')}. Do what ${open.length > 1 ? 'their pages say' : 'its page says'}.`,
+      `Still open: ${open.join(', ')}. Follow the instructions in ${open.length > 1 ? 'their pages' : 'its page'}.`,
     isDone && move.isPaused && resume(name),
   ].flatMap((each) => each || []);
   const mustCheck = check !== undefined && (isDone || (all.length === 0 && !known.hasReadAll));
@@ -109,7 +112,7 @@ const tasksOf = (known: Known, { clients, cache, check }: Found): Record<'urgent
   return { urgent, later: isDone && !isAdvised ? [restartClients(cache)] : [] };
 };
 
-/** What people must check themselves, because no test write shows it. */
+/** Returns the check that the operator must make manually, because a test write cannot cover it. */
 const checkOf = (
   { datastore: name = '', kind, outage, move }: Known,
   { cache, unused, path }: Pick<Found, 'cache'> & Record<'unused' | 'path', Advice | undefined>,
@@ -125,4 +128,4 @@ const checkOf = (
 export const nothingToDo = 'Nothing to do.';
 
 const noAction = (name: string): Advice =>
-  advice`This needs no action. To check for other problems, run: ${gdfCommand('status', name)}`;
+  advice`No action is needed. To check for other problems, run: ${gdfCommand('status', name)}`;

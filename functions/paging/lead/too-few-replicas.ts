@@ -4,15 +4,17 @@ import type { Page } from '../../contract/page.ts';
 import type { Region } from '../../contract/region.ts';
 import { lowerMinReplicas, minReplicas } from '../../shared/min-replicas.ts';
 
-/** The remedy for a cache that answers NOREPLICAS. It is for people, and decides nothing. All of it is pure. */
+/**
+ * Advice for a cache that returns NOREPLICAS. It is only shown to the operator and does not affect any decision. Pure.
+ */
 
-const cause = `The cache has fewer replicas than ${minReplicas} demands`;
+const cause = `The cache has fewer replicas than ${minReplicas} requires`;
 
-/** A primary that is cut off must not take writes again while another Region takes over. */
+/** A partitioned primary must not start accepting writes again while another Region takes over. */
 export const lowerFirst = (todo: Advice, [topic]: Page['about']): Advice =>
   topic.endsWith('TakesNoWrites')
-    ? advice`${cause}: lower it with the commands below. If that does not help: ${todo}`
-    : advice`${todo} ${cause}. Unless another Region takes over, lower it with the commands below.`;
+    ? advice`${cause}. Lower that setting with the commands below. If that does not help: ${todo}`
+    : advice`${todo} ${cause}. Unless another Region takes over, lower that setting with the commands below.`;
 
 export const loweringCommands = (region: Region): readonly PageCommand[] => [
   {
@@ -22,7 +24,7 @@ export const loweringCommands = (region: Region): readonly PageCommand[] => [
     ),
   },
   {
-    why: 'To let the cache take writes again',
+    why: 'To let the cache accept writes again',
     command: lowerMinReplicas({ region, group: "'THAT GROUP'", to: 0 }),
   },
 ];

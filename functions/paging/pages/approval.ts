@@ -28,9 +28,9 @@ interface QuestionPageInput {
   readonly request: ApprovalRequest;
   readonly region: string;
   readonly token: string;
-  /** Until when an answer is of use. By default, until the request expires. */
+  /** The last moment at which a response is useful. Defaults to the request's expiry. */
   readonly deadline?: string;
-  /** The result of the failed promotion, if people are asked about a separation. */
+  /** The result of the failed promotion, if the request is for a separation. */
   readonly detail?: string | undefined;
   /** The datastore has more than two members. */
   readonly hasOtherStandby?: boolean;
@@ -40,7 +40,7 @@ interface QuestionPageInput {
 }
 
 /**
- * Asks people to approve a change. The page has the evidence, the expected loss, and the commands to approve and to
+ * Requests approval for a change. The page contains the evidence, the expected loss, and the commands to approve and to
  * decline.
  */
 export const questionPage = (facts: QuestionPageInput): Page => {
@@ -83,7 +83,7 @@ const inShell = ({ run, request, region, token }: QuestionPageInput): readonly P
   {
     why: 'To approve',
     gdf: gdfCommand('approve', run.datastore, { region }),
-    // Mail servers break lines of more than 998 characters. A token has almost 700.
+    // Mail servers wrap lines longer than 998 characters, and a token has almost 700.
     command: aws(
       `stepfunctions send-task-success --region ${region} --task-token '${token}' \\\n  --task-output '${JSON.stringify({ approvedBy: unnamed, ...request.asked })}'`,
     ),
@@ -97,26 +97,29 @@ const inShell = ({ run, request, region, token }: QuestionPageInput): readonly P
   },
 ];
 
-/** Without `approveInConsole`, an operator can start the same failover, unless that run would ask for approval too. */
+/**
+ * Without `approveInConsole`, an operator can start the same failover manually, unless that run would also need
+ * approval.
+ */
 const byHand = ({ run, assessment, region }: QuestionPageInput): readonly PageCommand[] => {
   const input = overrideOf({ datastore: run.datastore, ...assessment });
   if (overrideLosesData(input)) return [];
   return [
     {
-      why: advice`Without a shell, an operator can fail over in the console. Start an execution of "${machineName(names.stateMachine)}" in ${region} with`,
+      why: advice`If you have no shell, you can fail over from the console with operator permissions. Start an execution of "${machineName(names.stateMachine)}" in ${region} with`,
       command: JSON.stringify(input),
       link: workflowLink(names.stateMachine, run.execution.id),
     },
   ];
 };
 
-/** A Region knows only its own copy. Its replication may have broken long before the outage. */
+/** A Region can only assess its own copy of the data, and replication to it may have broken long before the outage. */
 const compareStandbys = ({ run, assessment, hasOtherStandby }: QuestionPageInput): Advice | undefined =>
   hasOtherStandby && askedAbout(assessment.decision).some(({ guard }) => guard === 'LossAboveLimit')
-    ? advice`Check first whether another standby saw data later, and would lose less: ${gdfCommand('status', run.datastore)}.`
+    ? advice`First check whether another standby has more recent data and would lose less: ${gdfCommand('status', run.datastore)}.`
     : undefined;
 
-/** The runbook sections on the separation, or on how to answer and on each guard that an approval overrides. */
+/** The runbook sections for a separation, or for approval requests and each guard that the approval overrides. */
 const about = ({ request, assessment }: QuestionPageInput): Page['about'] =>
   request.asked.action === 'separate'
     ? ['Last resort: separate', rebuilding]
@@ -127,7 +130,7 @@ const titles: Readonly<Record<Asked['action'], (region: string) => string>> = {
   separate: (region) => `SEPARATE ${region}`,
 };
 
-/** What people must answer, and until when. */
+/** Describes the decision that the operator must make, and its deadline. */
 export const whatToAnswer = ({ asked: { action, target }, expiresAt }: ApprovalRequest): string =>
   action === 'promote'
     ? `Approve or decline the failover to ${target} by ${timeOf(expiresAt)}.`
@@ -154,21 +157,21 @@ const ofPromotion = (facts: QuestionPageInput): Pick<Page, 'facts' | 'details'> 
   };
 };
 
-/** What people must know before they separate a cluster: what is lost, and what happens. */
+/** The facts that an operator needs before separating a cluster: the data loss and the consequences. */
 const ofSeparation = (facts: QuestionPageInput): Pick<Page, 'facts' | 'details'> => {
-  const { assessment, region, detail = 'nothing more is known' } = facts;
+  const { assessment, region, detail = 'no further details are available' } = facts;
   const { primary = 'the old primary' } = assessment.evidence.roles;
   return {
     facts: [
       ...lossLines(assessment.evidence),
       allowedLoss(facts),
       ...secondPerson(facts),
-      `The promotion of ${region} has not brought writes back. Decline if it may still work.`,
-      `If you approve, ${region} should take writes within minutes. It can never join this Global Datastore again.`,
-      `If ${primary} is alive, it goes on taking writes. They never reach ${region}.`,
+      `The promotion of ${region} has not restored writes. Decline if it might still succeed.`,
+      `If you approve, ${region} should accept writes within minutes, but it can never rejoin this Global Datastore.`,
+      `If ${primary} is still running, it will keep accepting writes that never reach ${region}.`,
     ],
     details: [
-      `The promotion was called. ${sentenceOf(detail)}`,
+      `The promotion was requested. ${sentenceOf(detail)}`,
       'The check before the promotion found:',
       ...evidenceLines(assessment.evidence),
     ],
@@ -177,17 +180,24 @@ const ofSeparation = (facts: QuestionPageInput): Pick<Page, 'facts' | 'details'>
 
 const secondPerson = ({ run, request }: QuestionPageInput): Advice[] =>
   needsSecondPerson(run, request.asked.action)
-    ? [quoted(`${run.requestedBy ?? 'Somebody'} started this run. Somebody else must approve it.${reasonOf(run)}`)]
+    ? [
+        quoted(
+          `${run.requestedBy ?? 'Someone'} started this run, so a different person must approve it.${reasonOf(run)}`,
+        ),
+      ]
     : [];
 
-const reasonOf = ({ reason }: Run): string => (filledIn(reason) ? ended(` Their reason: ${reason}`) : '');
+const reasonOf = ({ reason }: Run): string => (filledIn(reason) ? ended(` Reason given: ${reason}`) : '');
 
-/** An automatic run asks during this Region's own promotion only if it is overdue, and a separation may follow. */
+/**
+ * During this Region's own promotion, an automatic run requests approval only if the promotion is overdue. A separation
+ * may follow.
+ */
 const whenOverdue = ({ change }: QuestionPageInput['assessment']['evidence']): string | undefined =>
   change?.calledAt === undefined
     ? undefined
-    : `The promotion of ${timeOf(change.calledAt)} is overdue: call AWS Support, or approve a second call. If that fails, you are asked about a separation.`;
+    : `The promotion requested at ${timeOf(change.calledAt)} is overdue. Contact AWS Support or approve a second attempt. If that fails, you will be asked to approve a separation.`;
 
-/** An approval allows the expected loss, and what the policy accepts without asking. */
+/** An approval allows the expected loss plus the loss that the policy accepts without approval. */
 const allowedLoss = ({ request: { asked } }: QuestionPageInput): Advice =>
   advice`Your approval allows a loss of ${asked.lossBoundMs === 'unknown' ? 'any size' : advice`at most ${statedSeconds('AllowedLossMs', asked.lossBoundMs)}`}.`;

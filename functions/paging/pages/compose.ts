@@ -10,17 +10,17 @@ import { lowerFirst, loweringCommands } from '../lead/too-few-replicas.ts';
 
 export type Caches = Pick<Config, 'datastores' | 'backups'>;
 
-/** A page with all its words. Only printing follows. */
+/** A page with its final wording, ready to be rendered. */
 export interface ComposedPage extends Page {
-  /** Line 1. */
+  /** The first line. */
   readonly line: string;
-  /** The policy that denied a call. It comes before advice that cannot work meanwhile. */
+  /** The policy that denied a call. It is printed before the advice, which cannot work until the denial is fixed. */
   readonly denial: readonly string[];
   readonly todo: Advice;
   readonly commands: readonly PageCommand[];
 }
 
-/** Gives a page its lead and its caveats: for the pager, and for the terminal. Pure. */
+/** Adds the opening lines and caveats to a page, for both the pager and the terminal. Pure. */
 export const composePage = (page: Page, config: Caches): ComposedPage => {
   const { kind, datastore, region, about, details = [], commands = [] } = page;
   const [, cache] = protectedCaches(config).find(([name]) => name === datastore) ?? [];
@@ -30,7 +30,7 @@ export const composePage = (page: Page, config: Caches): ComposedPage => {
   const lacksReplicas = kind !== 'over' && refusal === 'NOREPLICAS';
   return {
     ...page,
-    ...(isStillPaused(page) && { headline: page.headline ?? 'but a game day pauses writes' }),
+    ...(isStillPaused(page) && { headline: page.headline ?? 'game day still pausing writes' }),
     clients,
     line,
     denial: onDenial([...page.facts, ...details]),
@@ -40,7 +40,9 @@ export const composePage = (page: Page, config: Caches): ComposedPage => {
   };
 };
 
-/** Each warning about the caches that a page lists, once. It names them unless it applies to all. */
+/**
+ * Returns each warning about the page's caches once, prefixed with the cache names unless it applies to all of them.
+ */
 const warningsOfListed = (page: Page, config: Caches): readonly Advice[] => {
   const listed = protectedCaches(config).filter(([name]) => page.caches?.includes(name));
   const found = listed.flatMap(([name, cache]) => leadOf(page, cache).warnings.map((warning) => ({ name, warning })));

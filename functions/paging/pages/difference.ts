@@ -23,28 +23,28 @@ interface Place extends Pick<Page, 'region' | 'outage'> {
   readonly availability: Availability;
 }
 
-/** A problem that only people can resolve. */
+/** The page for a problem that only an operator can resolve. */
 export const differencePage = ({ availability, ...place }: Place, problem: Problem): Page => {
   const { reason, error, detail, details, requests } = problem;
   const { summary, changed, explains, todo: usual } = rowOf(problem);
   const { todo = usual } = problem;
   const isSeparated = reason === 'Separated';
   const forDns = dnsTodo(availability.dns);
-  // Clients that cannot write come before a reminder, unless the reminder names the cause.
+  // Clients that cannot write take priority over a reminder, unless the reminder identifies the cause.
   const isSecond = forDns !== undefined && isDaily(problem) && explains !== 'dns' && explains !== 'record';
-  const problemLine = `${isSecond ? 'Another' : 'The'} problem: ${summary}${error ? ` with ${error}` : ''}.`;
+  const problemLine = `${isSecond ? 'Another problem' : 'Problem'}: ${summary}${error ? ` with ${error}` : ''}.`;
   return {
     kind: 'difference',
     ...place,
     headline: error ?? reason,
     clients: availability,
     summary: problemLine,
-    // A primary that is not published yet is not the cache that `availability` describes.
+    // `availability` describes the published cache, not a primary that has yet to be published.
     refusal: reason === 'TakesNoWrites' ? refusalQuotedIn(detail) : undefined,
     todo: ((isSecond || reason === 'RecordNotChanged') && forDns) || todo,
     facts: [
       detailAsAdvice({ reason, detail: ended(`${error ?? reason}: ${detail}`) }),
-      ...(isSecond ? [advice`To correct that: ${todo}`] : []),
+      ...(isSecond ? [advice`To fix this problem: ${todo}`] : []),
       ...(changed === undefined ? [] : [changed]),
       ...(problem.facts ?? []),
     ],
@@ -53,7 +53,7 @@ export const differencePage = ({ availability, ...place }: Place, problem: Probl
     commands: [
       ...(problem.commands ?? []),
       {
-        why: 'To see the state',
+        why: 'To check the current state',
         gdf: gdfCommand('status', place.datastore),
         command: aws(`elasticache describe-global-replication-groups --show-member-info --region ${place.region}`),
       },
@@ -64,19 +64,19 @@ export const differencePage = ({ availability, ...place }: Place, problem: Probl
   };
 };
 
-/** A journal that was lost or restored from a backup is up to date again. */
+/** The page for a journal that is up to date again after it was lost or restored from a backup. */
 export const recoveredPage = ({ name, here: region }: Pick<Subject, 'name' | 'here'>, detail: string): Page => ({
   kind: 'over',
   datastore: name,
   region,
-  headline: 'JournalBehind is over',
+  headline: 'JournalBehind resolved',
   clients: servedBy(region),
-  facts: [ended(`JournalBehind: ${detail}`), `${region} is now published again, under a new epoch.`],
+  facts: [ended(`JournalBehind: ${detail}`), `${region} has been republished with a new epoch.`],
   about: ['JournalBehind'],
 });
 
 /**
- * A run promoted this Region, but ended before it could page people. `Reconcile` did the rest. `lostKeys` is the
+ * The page for a promotion that `Reconcile` completed because the run ended before it could page. `lostKeys` is the
  * evidence that the new primary came back empty.
  */
 export const finishedPage = (
@@ -102,18 +102,18 @@ export const finishedPage = (
     facts: [
       stating(
         'RunEnded',
-        `The promotion was called at ${timeOf(calledAt)}. Its run ended early, and Reconcile did the rest.`,
+        `The promotion was requested at ${timeOf(calledAt)}. The run ended early, so Reconcile completed the remaining steps.`,
       ),
-      ...(lostKeys === undefined ? [] : [stating('AllLost', `The data of the cache is lost: ${lostKeys}.`)]),
+      ...(lostKeys === undefined ? [] : [stating('AllLost', `The cache has lost its data: ${lostKeys}.`)]),
       ...(kind === 'switchover'
         ? [
-            advice`Acknowledged writes may be lost: those that ${from} took since about ${statedTime('LostSince', fence?.raisedAt ?? calledAt)}.`,
-            ...(fence ? ['The pause of writes ended at most 15 s after that run.'] : []),
+            advice`Writes that ${from} acknowledged after about ${statedTime('LostSince', fence?.raisedAt ?? calledAt)} may be lost.`,
+            ...(fence ? ['The write pause ended within 15 s of the end of that run.'] : []),
           ]
         : [
             stating(
               'LossOpen',
-              `Acknowledged writes may be lost: those that had not arrived from ${from}. How many is unknown.`,
+              `An unknown number of acknowledged writes may be lost, if they had not replicated from ${from}.`,
             ),
             ignoreQuestion,
           ]),
@@ -122,7 +122,7 @@ export const finishedPage = (
       kind === 'promote'
         ? [
             {
-              why: 'If this failover was right, you can end the cooldown',
+              why: 'If this failover was justified, you can end the cooldown',
               condition: 'if',
               ...acknowledgeCommand({ datastore: name, region, epoch, promotedAt: calledAt }),
             },
@@ -134,7 +134,7 @@ export const finishedPage = (
   };
 };
 
-/** Somebody else has promoted this Region, and `Reconcile` has published it. */
+/** The page for a Region that was promoted outside the orchestrator and then published by `Reconcile`. */
 export const adoptedPage = (
   { availability, ...place }: Place,
   { epoch, ...cooldown }: Cooldown & { readonly epoch: Epoch },
@@ -147,27 +147,30 @@ export const adoptedPage = (
     clients: availability,
     todo:
       dnsTodo(availability.dns) ??
-      'If you did not move the primary, find out who did. If the move was right, end the cooldown.',
+      'If you did not move the primary, find out who did. If the change was intended, end the cooldown.',
     move: { stage: 'done', to: place.region, cooldown },
     facts: [
       unknownLoss,
-      `Reconcile published ${place.region} at ${timeOf(promotedAt)}. Before that, its parameter led clients to the old primary.`,
-      `Reconcile knows of no run that promoted ${place.region}.`,
+      `Reconcile published ${place.region} at ${timeOf(promotedAt)}. Until then, its parameter pointed clients to the old primary.`,
+      `Reconcile has no record of a run that promoted ${place.region}.`,
     ],
     commands: [{ why: 'To end the cooldown', ...acknowledgeCommand({ ...place, epoch, promotedAt }) }],
     about: ['CoolingDown'],
   };
 };
 
-/** A run failed although clients were served, and no change is under way any more. That run may have failed after its promotion. */
+/**
+ * The page for a run that failed while clients could write, once no change is in progress. The run may have failed
+ * after its promotion.
+ */
 export const runFailedPage = ({ failure, availability, ...facts }: Place & { readonly failure: string }): Page => ({
   kind: 'over',
   ...facts,
-  headline: `writes work after ${failure}`,
+  headline: `writable after ${failure}`,
   clients: availability,
   facts: [
-    `A run had failed with ${failure}. No change is under way any more.`,
-    'The primary may have moved all the same. Start that run again only if the primary is not where you want it.',
+    `An earlier run failed with ${failure}. No change is in progress now.`,
+    'The primary may have moved despite the failure. Retry the run only if the primary is not where you want it.',
   ],
   about: ['Failures'],
 });

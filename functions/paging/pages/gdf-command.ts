@@ -5,14 +5,14 @@ import { shellWord } from '../../shared/shell-word.ts';
 
 type Input = Readonly<Record<string, unknown>>;
 
-/** A command line of gdf: `gdfCommand('approve', 'sessions', { region, decline: true })`. */
+/** Builds a gdf command line: `gdfCommand('approve', 'sessions', { region, decline: true })`. */
 export const gdfCommand = (command: string, name: string, options: Input = {}): Advice =>
   gdf([command, shellWord(name), ...optionsOf(options)].join(' '));
 
-/** The words of options on a command line of gdf. */
+/** Converts options to gdf command-line arguments. */
 export const optionsOf = (options: Input): readonly string[] => Object.entries(options).flatMap(optionOf);
 
-/** The gdf command that starts the same execution as a request. */
+/** Returns the gdf command that starts the same execution as a request. */
 export const commandOf = ({ region, machine, input }: Omit<PageRequest, 'why'>): Advice => {
   const { datastore, cache, mode, dryRun, fence, requestedBy: by, ...rest } = input;
   const command = machine ?? (mode === 'switchover' ? mode : names.stateMachine);
@@ -27,5 +27,5 @@ const optionOf = ([name, value]: [string, unknown]): readonly string[] => {
   return value === true ? [flag] : [flag, shellWord(words.map(textOf).join())];
 };
 
-/** A refused request may have any value. */
+/** A rejected request can contain a value of any type. */
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));

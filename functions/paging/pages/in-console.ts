@@ -6,7 +6,10 @@ import { unexplained, unnamed } from '../../contract/placeholders.ts';
 import { workflowLink } from '../../shared/console-link.ts';
 import type { PageCommand } from './page.ts';
 
-/** The inputs of the workflow of `approveInConsole`. Both are whole, because a phone types curly quotes, and those are not JSON. */
+/**
+ * The inputs for the `approveInConsole` workflow. Both are complete and ready to paste, because phones type curly
+ * quotes, which are not valid JSON.
+ */
 export const consoleAnswers = (request: ApprovalRequest): readonly PageCommand[] => {
   const { datastore, target } = request.asked;
   const answer = { datastore, request: requestIdOf(request), by: unnamed };
@@ -16,6 +19,6 @@ export const consoleAnswers = (request: ApprovalRequest): readonly PageCommand[]
       command: JSON.stringify(answer),
       link: workflowLink(names.approval, request.owner),
     },
-    { why: 'To decline there', command: JSON.stringify({ ...answer, decline: true, reason: unexplained }) },
+    { why: 'To decline in the console', command: JSON.stringify({ ...answer, decline: true, reason: unexplained }) },
   ];
 };

@@ -25,7 +25,7 @@ export interface OutageFacts {
   readonly outage: string;
 }
 
-/** An outage is being handled: ElastiCache was asked to promote this Region. */
+/** The page for an outage that is being handled: ElastiCache was asked to promote this Region. */
 export const beganPage = (
   facts: OutageFacts & { readonly evidence: Evidence; readonly calledAt: string; readonly promotionSeconds: number },
 ): Page => {
@@ -36,17 +36,17 @@ export const beganPage = (
     datastore,
     region,
     outage,
-    headline: `${region} takes over`,
+    headline: `${region} taking over`,
     clients: whoCanWrite(signsOf(evidence)),
     refusal: refusalIn(evidence),
-    todo: advice`Stand by: ${region} is taking over. If no further page comes within ${minutes} min, run ${gdf('status')}.`,
-    facts: [...lossLines(evidence), `The promotion of ${region} was called at ${timeOf(calledAt)}.`],
+    todo: advice`Stand by: ${region} is taking over. If you do not receive another page within ${minutes} min, run ${gdf('status')}.`,
+    facts: [...lossLines(evidence), `The promotion of ${region} was requested at ${timeOf(calledAt)}.`],
     details: evidenceLines(evidence),
     about: ['primary-down'],
   };
 };
 
-/** A game day in another Region pauses the writes of this primary. Its cluster needs no repair. */
+/** The page for a primary whose writes are paused by a game day in another Region. The cluster does not need repair. */
 export const pausedPage = ({
   availability,
   ...outage
@@ -60,7 +60,7 @@ export const pausedPage = ({
   about: ['Game days'],
 });
 
-/** Reminds people of a request for approval that is still open. */
+/** The reminder for an approval request that is still open. */
 export const reminderPage = (
   facts: OutageFacts &
     Pick<Config, 'approveInConsole'> & { readonly availability: Availability; readonly question: ApprovalRequest },
@@ -75,10 +75,12 @@ export const reminderPage = (
     clients: availability,
     todo: whatToAnswer(question),
     move: { stage: 'offered', to: region },
-    facts: [`The page of ${timeOf(question.askedAt)} has the evidence, and the commands for those without gdf.`],
+    facts: [
+      `See the page sent at ${timeOf(question.askedAt)} for the evidence and for commands that work without gdf.`,
+    ],
     commands: [
       ...(approveInConsole ? consoleAnswers(question) : []),
-      { why: 'To read the request and answer it', command: gdfCommand('approve', datastore, { region }) },
+      { why: 'To review the request and respond', command: gdfCommand('approve', datastore, { region }) },
     ],
     about: ['A request for approval'],
     opens: question.asked.action === 'separate' ? 'SEPARATE' : 'APPROVE',
@@ -86,22 +88,22 @@ export const reminderPage = (
 };
 
 /**
- * Clients are served again, and no run has reported why. `moved`: the Region that was published as the primary during
- * the outage.
+ * The page for an outage that ended without a run reporting why. `moved` is the Region that was published as the
+ * primary during the outage.
  */
 export const overPage = (
   facts: OutageFacts & {
     readonly availability: Availability;
     readonly until: string;
-    /** The problems that were paged, and that the end of the outage does not resolve. */
+    /** The problems that were paged and remain open after the outage. */
     readonly remaining?: readonly string[];
     readonly moved?: { readonly to: Region; readonly at: string } | undefined;
-    /** What lost its keys in the outage. Nodes that are replaced come back empty. */
+    /** The part of the cache that lost its keys during the outage. Replacement nodes start empty. */
     readonly emptied?: 'the cache' | 'a part of the cache' | undefined;
   },
 ): Page => {
   const { datastore, region, outage, availability, until, remaining = [], moved, emptied } = facts;
-  // Another difference may hide the reminder of a separation, so this page has the steps itself.
+  // Another difference may hide the separation reminder, so this page includes the rebuild steps.
   const isSeparated = remaining.includes('Separated');
   const [todo, ...more] = [emptied && fillAgain, isSeparated && rebuild, dnsTodo(availability.dns)].flatMap(
     (each) => each || [],
@@ -118,14 +120,14 @@ export const overPage = (
     move: moved && { stage: 'done', to: moved.to },
     facts: [
       ...more,
-      `The checks of ${region} have passed since ${timeOf(until)}, ${durationOf(Date.parse(until) - Date.parse(outage))} after it first saw the outage.`,
+      `Health checks in ${region} have been passing since ${timeOf(until)}, ${durationOf(Date.parse(until) - Date.parse(outage))} after the outage was first detected.`,
       ...(moved
         ? [
-            `The newest parameter points to ${moved.to}.`,
+            `The latest parameter points to ${moved.to}.`,
             joined(
               [
-                stating('Moved', `The last failover, or promotion by hand, was at ${timeOf(moved.at)}.`),
-                stating('MayLose', 'Writes that were not replicated by then may be lost.'),
+                stating('Moved', `The last failover or manual promotion was at ${timeOf(moved.at)}.`),
+                stating('MayLose', 'Writes that had not replicated by then may be lost.'),
               ],
               ' ',
             ),
@@ -138,17 +140,19 @@ export const overPage = (
   };
 };
 
-/** A cache takes writes, but has lost its keys. */
+/** The page for a cache that accepts writes but has lost its keys. */
 export const emptiedPage = (
   facts: Omit<OutageFacts, 'outage'> & {
     readonly availability: Availability;
-    /** When a check saw the loss. */
+    /** When a check detected the loss. */
     readonly at: number;
     /** The shards that lost their keys. */
     readonly shards: readonly string[];
-    /** How many shards the cache has. */
+    /** The total number of shards. */
     readonly of: number;
-    /** No node restarted. Many applications flush their cache at each deployment, so this wakes nobody. */
+    /**
+     * No node restarted. Many applications flush their cache on every deployment, so this does not open an incident.
+     */
     readonly isFlush?: boolean;
     readonly isCauseOpen?: boolean;
     readonly backups?: Backups | undefined;
@@ -159,7 +163,7 @@ export const emptiedPage = (
     shards.length < of
       ? [`${shards.length} of ${of} shards`, `shard ${shards.join(', ')}`]
       : ['the cache', 'the cache'];
-  const gone = `The check at ${timeOf(at)} found that the keys of ${where} were gone.`;
+  const gone = `The check at ${timeOf(at)} found that ${where} had lost all its keys.`;
   const how = isCauseOpen ? 'lost keys' : isFlush ? 'lost keys without a restart' : 'came back empty';
   const wayBack = backups && wayBackTo(backups, facts);
   return {
@@ -171,8 +175,8 @@ export const emptiedPage = (
     todo: wayBack
       ? wayBack.todo
       : isFlush
-        ? 'Find out what deleted the keys, unless your application flushes the cache.'
-        : 'Fill the cache again, unless somebody emptied it on purpose.',
+        ? 'Find out what deleted the keys, unless your application flushes the cache intentionally.'
+        : 'Repopulate the cache, unless it was emptied intentionally.',
     facts: [
       isFlush || isCauseOpen
         ? withCause(`The check at ${timeOf(at)} found that ${where} had lost keys.`, isCauseOpen)
@@ -181,7 +185,7 @@ export const emptiedPage = (
           : stating('AllLost', gone),
       ...(backups?.name === datastore
         ? []
-        : ['The other Regions copy the loss, so a failover does not bring the keys back.']),
+        : ['The loss replicates to the other Regions, so a failover will not recover the keys.']),
       ...(wayBack?.facts ?? []),
     ],
     requests: wayBack?.requests,
@@ -192,13 +196,16 @@ export const emptiedPage = (
 };
 
 const withCause = (found: string, isCauseOpen: boolean | undefined): Advice =>
-  isCauseOpen ? stating('CauseOpen', `${found} The cache does not show why.`) : `${found} No node has restarted.`;
+  isCauseOpen ? stating('CauseOpen', `${found} The cause is unknown.`) : `${found} No node has restarted.`;
 
-/** The backups that a loss puts in doubt. Those of a datastore have another name than it. */
+/**
+ * The backups that a key loss makes suspect. A datastore's backups are configured under a different name from the
+ * datastore.
+ */
 export interface Backups {
   readonly name: string;
   readonly cache: BackedUpCache;
-  /** The Region that makes them now. */
+  /** The Region that currently creates the backups. */
   readonly maker: Region;
 }
 
@@ -207,22 +214,24 @@ const wayBackTo = (
   { datastore, isFlush }: { readonly datastore: string; readonly isFlush?: boolean },
 ): Pick<Page, 'todo' | 'facts' | 'requests'> => {
   const isCopy = name !== datastore;
-  const way = isCopy ? 'copy them from an earlier backup, as the runbook says' : 'go back to an earlier backup';
+  const way = isCopy
+    ? 'copy them from an earlier backup, as described in the runbook'
+    : 'roll back to an earlier backup';
   return {
-    todo: `If you need the keys, ${way}. Otherwise accept the loss.`,
+    todo: `If you need the keys, ${way}. Otherwise, accept the loss.`,
     facts: [
-      'The last good backup is kept. Later backups are in doubt until you decide, even if the cache fills again.',
-      advice`To see the backups, run: ${gdfCommand('backups', name)}`,
+      'The last good backup is retained. Later backups are marked as suspect until you decide, even if the cache fills up again.',
+      advice`To list the backups, run: ${gdfCommand('backups', name)}`,
       ...(isCopy
         ? []
         : [
-            advice`A dry run of "${machineName(names.restore)}" with the name of a backup shows how to go back, in ${Object.keys(cache.restore).join(' or ')}.`,
+            advice`To see how to roll back, start a dry run of "${machineName(names.restore)}" in ${Object.keys(cache.restore).join(' or ')} with the backup's name.`,
           ]),
       ...(isFlush ? [`If your application flushes the cache, set backups.${name}.flushedOnPurpose.`] : []),
     ],
     requests: [
       {
-        why: 'To accept the loss, if the cache holds what it should',
+        why: 'To accept the loss, if the cache contents are correct',
         condition: 'if',
         region: maker,
         machine: names.backup,
@@ -232,10 +241,13 @@ const wayBackTo = (
   };
 };
 
-/** The Region of the old primary follows the new primary. Only that Region knows whether data arrives. */
+/**
+ * The page for an old primary Region that has rejoined as a secondary. Only that Region can tell whether replication
+ * works.
+ */
 export const followsPage = (
   facts: Omit<OutageFacts, 'outage'> & {
-    /** Undefined if that Region was replaced in an earlier outage than the noted one. */
+    /** Undefined if that Region was replaced in an outage before the recorded one. */
     readonly outage: string | undefined;
     readonly availability: Availability;
     readonly old: Region;
@@ -247,16 +259,16 @@ export const followsPage = (
     datastore,
     region,
     outage,
-    headline: `${old} follows`,
+    headline: `${old} rejoined`,
     clients: availability,
     todo:
       dnsTodo(availability.dns) ??
       stating('RestartClients', `Restart any application that still uses the cache in ${old}.`),
     move: { stage: 'done', from: old, to: region },
     facts: [
-      `Writes that only ${old} had are lost. That includes all that it took after the failover.`,
-      `${old} is now a secondary: its nodes take no writes, and its parameter points to ${region}.`,
-      `If all of ${old} was down, its alarm probe-ran may fire once more. That alarm ends by itself.`,
+      `Writes that existed only in ${old} are lost, including any that it accepted after the failover.`,
+      `${old} is now a secondary: its nodes no longer accept writes, and its parameter points to ${region}.`,
+      `If all of ${old} was down, its probe-ran alarm may fire once more and will clear automatically.`,
     ],
     about: ['After it is over'],
   };

@@ -21,11 +21,11 @@ import { commandOf } from './gdf-command.ts';
 
 export type { Message, Page, PageCommand, PageKind, PageRequest };
 
-/** A page as text, with what the pager and the chat get of it. Pure. */
+/** Renders a page as text, together with its pager and chat variants. Pure. */
 export const renderPage = (given: Page, audience: Audience & Caches): Message => {
   const page = composePage(given, audience);
   const { kind, outage, headline, commands } = page;
-  const name = outage === undefined ? '' : `, outage of ${minuteOf(outage)}`;
+  const name = outage === undefined ? '' : `, outage at ${minuteOf(outage)}`;
   const word = kind === 'question' ? subjectPrefixes[kind] : `${subjectPrefixes[kind]}:`;
   const subject = `${word} ${topicOf(page)}${name}${headline === undefined ? '' : `: ${headline}`}`;
   const links = linksOf(page);
@@ -41,13 +41,13 @@ export const renderPage = (given: Page, audience: Audience & Caches): Message =>
   };
 };
 
-/** A page about several caches names its Regions in the headline. */
+/** A page about several caches lists its Regions in the headline instead. */
 const topicOf = ({ datastore = 'a datastore', caches, region }: Page): string => {
   if (!caches) return `${datastore} in ${region}`;
   return caches.length > 1 ? `${caches.length} caches` : caches.join();
 };
 
-/** More lines before the commands would push them off the screen of a phone. Two of the lines are empty. */
+/** Any more lines would push the commands off a phone's screen. Two of these lines are blank. */
 const maxLines = 12;
 
 /** The parts of a body that differ by channel. */
@@ -58,8 +58,8 @@ interface Parts {
 }
 
 /**
- * First who can write, then what to do, then the rest. Reasons and causes come from people and other services. So each
- * line is cleaned: it stays one line, without control characters.
+ * The body states who can write, then what to do, then the details. Reasons and causes come from users and other
+ * services, so each line is sanitised to a single line without control characters.
  */
 const bodyOf = (page: ComposedPage, { audience, commands, links }: Parts): string => {
   const { facts, details = [] } = page;
@@ -72,7 +72,7 @@ const bodyOf = (page: ComposedPage, { audience, commands, links }: Parts): strin
     all.slice(0, room),
     ...(page.requests ?? []).map(requestLines),
     ...commands,
-    room < all.length ? ['More facts:', ...all.slice(room)] : [],
+    room < all.length ? ['More details:', ...all.slice(room)] : [],
     [
       ...(page.execution === undefined ? [] : [`Execution: ${page.execution}`]),
       ...links.map((link) => `Console: ${link}`),
@@ -87,20 +87,26 @@ const bodyOf = (page: ComposedPage, { audience, commands, links }: Parts): strin
 /** The last line of a page. */
 const runbookLine = ({ about }: Page): Advice => advice`Runbook: ${joined(about.map(runbookSection), ', ')}`;
 
-/** The page's execution in the console, and the state machines of each other Region in which it offers a run. */
+/**
+ * Returns console links to the page's execution, and to the state machines in each other Region where the page suggests
+ * a run.
+ */
 const linksOf = ({ execution, region, requests = [] }: Page): readonly string[] => {
   const own = execution && executionLink(executionArnOf(execution));
   const others = new Set(requests.map((each) => each.region).filter((each) => !own || each !== region));
   return [own, ...[...others].map(workflowsLink)].flatMap((link) => link || []);
 };
 
-/** The gdf command, and below it the input for the console. Each has a line of its own, so that it is easy to copy. */
+/**
+ * Formats the gdf command, followed by the equivalent console input. Each is on its own line so that it is easy to
+ * copy.
+ */
 const requestLines = (request: PageRequest): readonly Advice[] => {
   const { why, region, machine = names.stateMachine, input } = request;
   return [
     `${why}:`,
     commandOf(request),
-    advice`Without gdf, start an execution of the state machine "${machineName(machine)}" in ${region} with:`,
+    advice`Without gdf, start an execution of the "${machineName(machine)}" state machine in ${region} with:`,
     JSON.stringify(input),
   ];
 };
@@ -112,13 +118,13 @@ const commandLines = ({ why, gdf, command, link }: PageCommand, audience: Audien
   ...(link === undefined ? [] : [link]),
 ];
 
-/** Everybody in a channel can read a chat, so it gets no task token. */
+/** Everyone in a channel can read a chat message, so it never includes the task token. */
 const forChat = (each: PageCommand, audience: Audience): readonly Advice[] => {
   if (!print(audience, each.command).includes('--task-token'))
     return commandLines({ ...each, link: undefined }, audience);
   return each.gdf === undefined ? [] : [advice`${each.why}:`, each.gdf];
 };
 
-/** One thread for each outage, or else for each run. */
+/** Uses one thread per outage, or per run if there is no outage. */
 const threadOf = ({ datastore = 'unknown', outage, execution }: Page): string | undefined =>
   outage === undefined ? execution && executionNameOf(execution) : `${datastore}-${outage}`;

@@ -3,33 +3,33 @@ import type { Page, Trouble } from '../../contract/page.ts';
 import { reasonOf, rowOf } from '../../problems/problem.ts';
 import { dnsTodo } from '../../publication/dns-lines.ts';
 
-/** Where problems were found, and what their sender knows of clients. */
+/** Where the problems were found, and the client availability that the sender observed. */
 type Sender = Pick<Page, 'datastore' | 'region' | 'clients' | 'move' | 'about'>;
 
-/** Problems that were paged are over: those of `Reconcile`, `WatchCaches`, `MeasureBackups` or `Restart`. */
+/** The page for resolved problems that `Reconcile`, `WatchCaches`, `MeasureBackups` or `Restart` paged earlier. */
 export const problemsOverPage =
   (sender: Sender, keyOf = (name: string): Trouble => `DIFFERENCE/${name}`) =>
   (names: readonly string[], remaining: readonly string[]): Page => {
     const { clients, about } = sender;
-    // Among other problems than differences, an unknown name is that of a newer release.
+    // For problems other than differences, an unknown name comes from a newer release and is not a `Reconcile` error.
     const errors = names.filter((name) => about[0] === 'Differences' && reasonOf(name) === 'ReconcileFailed');
     const forDns = clients.state === 'served' && remaining.length === 0 ? dnsTodo(clients.dns) : undefined;
     const [todo, ...later] = [forDns, ...names.map(taskAfter)].filter((each) => each !== undefined);
     return {
       kind: 'over',
       ...sender,
-      headline: `${names.join(', ')} is over`,
+      headline: `${names.join(', ')} resolved`,
       summary: `Resolved: ${names.join(', ')}.`,
       todo,
       open: remaining,
-      facts: [...later, ...errors.map((error) => `Reconcile had failed with ${error}. It works again.`)],
-      // After an error of its own, `Reconcile` may have paged `HELP` too.
+      facts: [...later, ...errors.map((error) => `Reconcile has recovered after failing with ${error}.`)],
+      // After one of its own errors, `Reconcile` may also have paged `HELP`.
       ends: [...names.map(keyOf), ...(errors.length > 0 ? (['HELP'] as const) : [])],
     };
   };
 
-/** The key is right again, but its clients still remember a false epoch. */
+/** The key is correct again, but its clients still remember the false epoch. */
 const taskAfter = (reason: string): Advice | undefined =>
   reason === 'PrimaryNotAnnounced (false epoch)'
-    ? 'If you have not done so, restart the clients of the key, and each proxy without its epoch file.'
+    ? 'If you have not already done so, restart the clients that follow the key, and restart each proxy without its epoch file.'
     : (rowOf({ reason }).afterLoss ?? rowOf({ reason }).afterEnd);

@@ -11,7 +11,7 @@ import type { Availability } from '../../health/availability.ts';
 import { overrideRequest } from './lines.ts';
 import type { PageRequest } from './page.ts';
 
-/** The outcome of a run, and the code of the error that stopped the run before any change. */
+/** A run's outcome, with the code of the error that stopped the run before it changed anything. */
 type Ended = Outcome & { readonly stoppedBy: ErrorCode | undefined };
 
 type Asked = Pick<Run, 'mode' | 'trigger'>;
@@ -23,16 +23,16 @@ interface Known {
 
 interface AfterStop {
   readonly step: Step;
-  /** What people may start. */
+  /** The runs that an operator can start. */
   readonly requests: readonly PageRequest[];
 }
 
-export const toMoveAnyway = 'To move anyway (clients of DNS cannot write until DNS follows)';
+export const toMoveAnyway = 'To move anyway (DNS clients will be unable to write until DNS is updated)';
 
-/** What to do after a run that changed nothing. */
+/** Returns the advice for a run that changed nothing. */
 export const adviceAfterStop = (outcome: Ended, run: Asked, { availability, evidence }: Known): AfterStop => {
   const stopped = { region: outcome.region, request: requestOf(run), by: causeOf(outcome) };
-  // The end of an outage that the journal noted later makes the run's evidence obsolete.
+  // The run's evidence is obsolete if the journal has since recorded the end of the outage.
   const isCurrent = evidence !== undefined && !availability.isDnsUnknown;
   const known = isCurrent
     ? factsOfEvidence({ ...evidence, trigger: run.trigger }, { availability, beside: undefined })
@@ -67,11 +67,11 @@ const requestsOf = (
   if (step.code === 'Publish')
     return [{ why: `To point clients to ${region}`, purpose: 'PointClients', region, input: { datastore } }];
   if (by === 'overtaken' || facts.leaving || (facts.standby && insteadOfFailover(facts))) return [];
-  // Without a sign of an outage, only a person who has just asked for this run gets its override.
+  // Without evidence of an outage, the override is offered only to an operator who has just started this run.
   if (!isOutage && (request === 'automatic' || by === 'people')) return [];
-  // The guards of the assessment are out of date, so an override of them would hold.
+  // The assessment's guards are out of date, so a run that overrides them would still be held.
   if (request === 'automatic' && heldBy === 'PlanChanged')
-    return [{ why: 'To see what a failover needs now', region, input: { datastore, mode: 'dry-run' } }];
+    return [{ why: 'To see what a failover would require now', region, input: { datastore, mode: 'dry-run' } }];
   if (request === 'switchover' && step.code === 'FailOver')
     return [{ why: `To fail over to ${region}`, purpose: 'EndOutage', region, input: { datastore } }];
   if (!overrideWith) return [];

@@ -24,12 +24,12 @@ interface HelpPageInput {
   readonly execution: string;
   readonly datastore: string | undefined;
   readonly error: CaughtError;
-  /** The advice for an error of our own. Other errors have none: the runbook explains them all in one section. */
+  /** The advice for one of the orchestrator's own errors. Other errors have none, and share one runbook section. */
   readonly remedy: Advice | undefined;
   readonly state: Partial<RunState>;
-  /** The call that this run noted in the journal, if there is one. `unreadable`: the journal could not be read. */
+  /** The call that this run recorded in the journal, if any, or `unreadable` if the journal could not be read. */
   readonly intent: Intent | undefined | 'unreadable';
-  /** Since when clients have been served again, if the outage is over. */
+  /** When clients could write again, if the outage has ended. */
   readonly servedSince?: string | undefined;
   readonly later?: LaterChecks | undefined;
   readonly now: Date;
@@ -41,11 +41,11 @@ interface HelpPageInput {
   readonly outage?: string | undefined;
 }
 
-/** The page about a failed run: what was done, what was not done, and what to do now. */
+/** The page for a failed run: what was done, what was not done, and what to do next. */
 export const helpPage = (facts: HelpPageInput): Page => {
   const { region, execution, datastore, error, remedy, outage, state } = facts;
   const isOver = wasOverBefore(facts);
-  // A switchover moves a healthy primary, and the advice for an outage would harm it.
+  // A switchover moves a healthy primary, so outage advice would do harm.
   const isPlanned = state.run?.trigger === 'planned';
   const availability = availabilityAfter(facts);
   const mustWait = wasDenied(facts) || isUnderWay(facts);
@@ -66,7 +66,7 @@ export const helpPage = (facts: HelpPageInput): Page => {
       ...warning(facts),
       ...done(facts),
     ],
-    // A denial has three ARNs.
+    // A denial message contains three ARNs, so it goes in the details.
     details: wasDenied(facts) ? [describeCaught(error)] : [],
     requests:
       datastore === undefined || isOver
@@ -93,27 +93,30 @@ export const helpPage = (facts: HelpPageInput): Page => {
   };
 };
 
-/** After a promotion that has worked, clients move once this Region is published, unless another has replaced it. */
+/**
+ * After a successful promotion, clients move as soon as this Region is published, unless another Region has replaced
+ * it.
+ */
 const moveOf = ({ region: to, error, intent }: HelpPageInput): Page['move'] => {
   if (error.Error === 'AnotherRegionPromoted' || !(hasMoved(error) || isVerified(intent))) return undefined;
   return { stage: typeof intent === 'object' && intent.publishedAt ? 'done' : 'offered', to };
 };
 
-/** `isNeeded`: this Region may still have to take over. */
+/** `isNeeded` means that this Region may still have to take over. */
 const commandsOf = (facts: HelpPageInput, { isNeeded }: { readonly isNeeded: boolean }): Page['commands'] => {
   const { region, error, state, intent, byHand, lastResort } = facts;
   const read = aws(`elasticache describe-global-replication-groups --show-member-info --region ${region}`);
   const status = facts.datastore && gdfCommand('status', facts.datastore);
-  const commands: PageCommand[] = [{ why: 'To see the state', gdf: status, command: read }];
+  const commands: PageCommand[] = [{ why: 'To check the current state', gdf: status, command: read }];
   if (!isNeeded) return commands;
   if (byHand && !isUnderWay(facts) && !wasNoteLost(facts) && !hasMoved(error) && !isVerified(intent)) {
     const why = wasDenied(facts)
       ? `To promote ${region} with your own credentials`
-      : `Only if ${region} must take over and no run works`;
+      : `Only if ${region} must take over and every run fails`;
     commands.push({ why: advice`${why} (${runbookSection('Break glass')})`, command: byHand });
   }
   if (lastResort && !wasDenied(facts) && mayNeedSeparation(error, state)) {
-    const why = advice`The last resort, if ${region} must take writes and still refuses a test write (${runbookSection('Last resort: separate')}). It breaks the Global Datastore and cannot be undone. If the old primary is alive, it goes on taking writes`;
+    const why = advice`As a last resort, if ${region} must accept writes but still rejects a test write (${runbookSection('Last resort: separate')}). This breaks up the Global Datastore and cannot be undone. If the old primary is still running, it will keep accepting writes`;
     commands.push({ why, command: lastResort });
   }
   return commands;
@@ -121,21 +124,21 @@ const commandsOf = (facts: HelpPageInput, { isNeeded }: { readonly isNeeded: boo
 
 const whatToDo = (facts: HelpPageInput, isPlanned: boolean): Advice => {
   const { region, datastore, error, intent, remedy } = facts;
-  // Only the status of one datastore shows its roles.
+  // `gdf status` shows the roles only for a single datastore.
   const status = gdf(['status', datastore].join(' ').trim());
   if (wasDenied(facts))
     return isPlanned
-      ? 'Remove the cause of the IAM denial below, which would also stop a failover. Then start the switchover again.'
-      : `Promote ${region} by hand with the last command below: IAM denied the automatic call. Reconcile then moves the clients.`;
+      ? 'Fix the IAM denial shown below, which would also block a failover. Then retry the switchover.'
+      : `Promote ${region} manually with the last command below, because IAM denied the automatic call. Reconcile will then move the clients.`;
   if (isPlanned && !hasMoved(error) && !isVerified(intent))
-    return advice`Check with \`${status}\` where the primary is: Reconcile publishes it within minutes. If it did not move, you can start the switchover again.`;
+    return advice`Run \`${status}\` to see where the primary is. Reconcile will publish it within minutes. If it did not move, you can retry the switchover.`;
   if (isPlanned && error.Error === 'PrimaryCameBackEmpty')
-    return `Fill the cache again: the data is gone in ${region}, and the old primary copies that. Reconcile moves the clients there now.`;
+    return `Repopulate the cache: ${region} has lost its data, and the loss replicates to the old primary. Reconcile is moving the clients to ${region}.`;
   if (wasNoteLost(facts) && error.Error === 'PromotionNotCalled')
     return advice`Wait until \`${status}\` shows ${region} as the primary. Then run the first command below, unless a page has reported the end of the outage.`;
   if (isOnlyApiLate(error))
-    return `Wait: ${region} takes writes, and Reconcile publishes it when ElastiCache shows the new roles. If clients cannot wait, and nobody has promoted another Region, point them to ${region} by hand.`;
-  return remedy ?? advice`Read the cause below, and check the state with \`${gdf('status')}\`.`;
+    return `Wait: ${region} is accepting writes, and Reconcile will publish it when ElastiCache reports the new roles. If clients cannot wait and no other Region has been promoted, point them to ${region} manually.`;
+  return remedy ?? advice`Review the cause below and check the state with \`${gdf('status')}\`.`;
 };
 
 const isOnlyApiLate = (error: CaughtError): boolean =>
@@ -145,63 +148,66 @@ const isOnlyApiLate = (error: CaughtError): boolean =>
 const wasDenied = ({ error, state }: HelpPageInput): boolean =>
   error.Error === 'PromotionRefused' && isDenial(state.promotionError?.Error);
 
-/** Whether ElastiCache did not take the promotion call. */
+/** Whether ElastiCache rejected or throttled the promotion call. */
 const wasRefused = ({ Error: name }: CaughtError): boolean =>
   name === 'PromotionRefused' || name === 'PromotionThrottled';
 
-/** Whether ElastiCache has accepted the promotion call, and has not finished it. Another call would not help. */
+/** Whether ElastiCache has accepted the promotion call but not finished it. Another call would not help. */
 const isUnderWay = ({ error, state }: HelpPageInput): boolean =>
   error.Error === 'PromotionTimedOut' && state.promotion?.outcome === 'requested';
 
-/** Whether the promotion itself worked, and the new primary failed afterwards. */
+/** Whether the promotion succeeded and the new primary failed afterwards. */
 const hasMoved = ({ Error: name }: CaughtError): boolean =>
   name === 'PrimaryTakesNoWrites' || name === 'PrimaryCameBackEmpty';
 
-/** Whether the run found this Region to be the primary already, and only had to publish it. */
+/** Whether this Region was already the primary, so the run only had to publish it. */
 const isAdoption = (intent: HelpPageInput['intent']): boolean => intent !== 'unreadable' && intent?.kind === 'adopt';
 
-/** Whether the run called the promotion, although the journal has no such note: it was lost, restored or replaced. */
+/**
+ * Whether the run made the promotion call but the journal has no record of it, because the record was lost, restored or
+ * replaced.
+ */
 const wasNoteLost = ({ intent, state }: HelpPageInput): boolean =>
   intent === undefined && state.promotion?.outcome === 'requested';
 
 const isVerified = (intent: HelpPageInput['intent']): boolean =>
   intent !== undefined && intent !== 'unreadable' && intent.verifiedAt !== undefined;
 
-/** Whether clients were served again without this run's help: this run promoted no Region that takes writes. */
+/** Whether clients recovered without this run, which did not promote any Region that accepts writes. */
 export const wasOverBefore = ({ servedSince, intent }: Pick<HelpPageInput, 'servedSince' | 'intent'>): boolean =>
   servedSince !== undefined && (intent === undefined || (intent !== 'unreadable' && !intent.verifiedAt));
 
 /**
- * Whether clients are served after the failed run. The run's last assessment shows that only until a
- * promotion is called.
+ * Determines whether clients can write after the failed run. The run's last assessment is valid only until the
+ * promotion call.
  */
 const availabilityAfter = (facts: HelpPageInput): Availability => {
   const { region, intent, state, error, servedSince, now } = facts;
   const over = wasOverBefore(facts) ? servedSince : undefined;
   const noted = over !== undefined || intent === 'unreadable' ? undefined : intent;
   if (noted?.verifiedAt && error.Error === 'AnotherRegionPromoted')
-    return { state: 'unknown', detail: `${region} took writes, and another Region is the primary now` };
+    return { state: 'unknown', detail: `${region} accepted writes, but another Region is now the primary` };
   if (noted?.verifiedAt)
     return {
       state: 'unknown',
       detail: noted.publishedAt
         ? `${region} is the primary and is published, but the last check failed`
-        : `${region} takes writes, and may not be published yet`,
+        : `${region} accepts writes but may not be published yet`,
     };
   if (noted === undefined || !hasMoved(error)) {
     const found = whoCanWrite(signsAtClose(state.assessment, { ...facts.later, servedSince: over, now }));
     return over === undefined ? unlessCalled(found, facts) : found;
   }
-  const detail = `${region} is the primary, and ${error.Error === 'PrimaryTakesNoWrites' ? 'takes no writes' : 'is not published, because its keys are gone'}`;
-  // A primary that this run did not promote may only be out of the reach of our functions.
-  if (isAdoption(noted)) return { state: 'unknown', detail: `${region} is the primary, and no test write passed` };
-  // An old primary that still served clients takes writes until it is demoted.
+  const detail = `${region} is the primary but ${error.Error === 'PrimaryTakesNoWrites' ? 'does not accept writes' : 'was not published, because it has lost its keys'}`;
+  // If this run did not promote the primary, the orchestrator's functions may simply be unable to reach it.
+  if (isAdoption(noted)) return { state: 'unknown', detail: `${region} is the primary, but no test write has passed` };
+  // An old primary that was still available keeps accepting writes until it is demoted.
   return state.assessment && whoCanWrite(signsOf(state.assessment.evidence)).state === 'unserved'
     ? { state: 'unserved', detail }
-    : { state: 'unknown', detail: `${detail}; ${noted.from} may still take writes` };
+    : { state: 'unknown', detail: `${detail}; ${noted.from} may still be accepting writes` };
 };
 
-/** Clients cannot write while the primary moves. So evidence from before the promotion call is out of date. */
+/** Clients cannot write while the primary moves, so evidence from before the promotion call is out of date. */
 const unlessCalled = (found: Availability, facts: HelpPageInput): Availability => {
   const { intent } = facts;
   const mayMove =
@@ -211,25 +217,25 @@ const unlessCalled = (found: Availability, facts: HelpPageInput): Availability =
   return found.state === 'served' && mayMove
     ? {
         state: 'unknown',
-        detail: `the last check found that ${found.detail}, but a promotion may have been called since`,
+        detail: `the last check found that ${found.detail}, but a promotion may have been requested since`,
       }
     : found;
 };
 
-/** Replaced nodes come back empty, and a secondary copies its primary even if the primary is empty. */
+/** Replacement nodes start empty, and a secondary replicates its primary even if the primary is empty. */
 const warning = ({ error, intent, region, state }: HelpPageInput): string[] => {
-  // After a switchover the old primary is healthy, and has already copied the empty cache.
+  // After a switchover, the old primary is healthy and has already replicated the empty cache.
   const isCopied = state.run?.trigger === 'planned' && error.Error === 'PrimaryCameBackEmpty';
   if (!hasMoved(error) || isCopied) return [];
   if (isAdoption(intent))
-    return [comeBackEmpty(region), 'If one of them has the data, fail over to it before you replace nodes.'];
+    return [comeBackEmpty(region), 'If another Region has the data, fail over to it before you replace nodes.'];
   const from = intent !== undefined && intent !== 'unreadable' ? intent.from : 'the old primary';
   return [comeBackEmpty(region, from), `If only ${from} has the data, save it from there before you replace nodes.`];
 };
 
 /**
- * Whether only a separation can help. It cannot be undone, so it is not offered while something else may: after a
- * throttled call, after a last check that objected, or while the result of a call is still open.
+ * Whether a separation is the only option left. It is irreversible, so it is not offered while anything else might
+ * work: after a throttled call, after a guard blocked the final check, or while a call's result is still unknown.
  */
 const mayNeedSeparation = (
   error: CaughtError,
@@ -244,8 +250,8 @@ const mayNeedSeparation = (
 };
 
 /**
- * The AWS CLI command with which a person promotes a Region's member without the orchestrator. `Reconcile` publishes
- * the Region afterwards.
+ * The AWS CLI command that promotes a Region's member without the orchestrator. `Reconcile` publishes the Region
+ * afterwards.
  */
 export const promotionCommand = ({ globalReplicationGroupId, replicationGroups }: Datastore, region: Region): Advice =>
   aws(
@@ -253,22 +259,22 @@ export const promotionCommand = ({ globalReplicationGroupId, replicationGroups }
   );
 
 const becameOf = ({ error, intent, state }: HelpPageInput): Advice => {
-  if (hasMoved(error) || isVerified(intent)) return stating('Moved', 'worked');
+  if (hasMoved(error) || isVerified(intent)) return stating('Moved', 'succeeded');
   if (wasRefused(error)) return 'had no effect';
   return state.promotion ? 'was accepted' : 'may or may not have been sent';
 };
 
-const dnsOutcomes = { changed: 'changed', 'already-so': 'was right already', 'not-configured': 'none is configured' };
+const dnsOutcomes = { changed: 'changed', 'already-so': 'already correct', 'not-configured': 'not configured' };
 
 const done = (facts: HelpPageInput): Advice[] => {
   const { region, intent, state } = facts;
-  if (intent === 'unreadable') return ['The journal cannot be read, so a promotion may have been called.'];
+  if (intent === 'unreadable') return ['The journal cannot be read, so a promotion may have been requested.'];
   if (state.promotion && wasNoteLost(facts))
     return [
       `ElastiCache accepted the promotion of ${region} at ${timeOf(state.promotion.calledAt)}.`,
-      'The journal has lost its note of that call, so this run does not know the result.',
+      'The journal has lost its record of that call, so the result is unknown.',
     ];
-  if (!intent) return ['This run promoted nothing and published nothing.'];
+  if (!intent) return ['This run did not promote or publish anything.'];
   const { to, calledAt, separateCalledAt, verifiedAt, publishedAt } = intent;
   const [parameters, dns] = state.publication ?? [];
   const unpublished = parameters && 'failed' in parameters ? `failed (${parameters.failed.Error})` : 'not changed';
@@ -276,7 +282,7 @@ const done = (facts: HelpPageInput): Advice[] => {
   const unverified = isOnlyApiLate(facts.error) ? 'passed' : 'none has passed yet';
   return [
     intent.kind === 'adopt'
-      ? `${to} was the primary already. This run took ${epoch}.`
+      ? `${to} was already the primary. This run used ${epoch}.`
       : advice`Promotion of ${to}: the call at ${timeOf(calledAt)} ${becameOf(facts)} (${epoch}).`,
     ...(separateCalledAt
       ? [`Separation of ${to}: the call at ${timeOf(separateCalledAt)} may or may not have been sent.`]

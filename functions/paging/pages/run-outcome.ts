@@ -49,7 +49,7 @@ import { isStandIn, standInLine } from './stand-in.ts';
 export interface OutcomePageInput {
   readonly outcome: Outcome;
   readonly state: RunState;
-  /** Whether clients are served, according to what is known after the run. Shown if the run changed nothing. */
+  /** Whether clients can write, based on the latest information after the run. Shown if the run changed nothing. */
   readonly availability: Availability;
   /** Where DNS points after the run has published. */
   readonly dns?: Availability['dns'];
@@ -58,12 +58,12 @@ export interface OutcomePageInput {
   readonly outage?: string | undefined;
   readonly cooldownSeconds?: number | undefined;
   readonly fewerWakes?: boolean | 'grouped' | undefined;
-  /** A game day pauses writes now. */
+  /** A game day is currently pausing writes. */
   readonly isGameDay?: boolean;
 }
 
 /**
- * The page about a finished run: what happened, what is left to do, and what to paste to override a hold or to end the
+ * The page for a finished run: what happened, what is left to do, and the commands to override the guards or end the
  * cooldown.
  */
 export const outcomePage = (facts: OutcomePageInput): Page => {
@@ -90,15 +90,17 @@ export const outcomePage = (facts: OutcomePageInput): Page => {
 };
 
 /**
- * With `fewerWakes`, the incident of the request stands for the outage, and the page does not wake the person who has
- * just declined. Otherwise the page's own incident takes its place. The next request wakes people in both cases.
+ * With `fewerWakes`, the approval request's incident represents the outage, so this page does not alert the person who
+ * has just declined. Otherwise this page opens an incident that replaces it. In both cases, the next request alerts
+ * again.
  *
- * A game day gives up after a decline. Data then arrives again, so the failover that this page offers would hold.
+ * A game day stops after a decline. Replication then resumes, so the failover that this page would suggest would be
+ * held.
  */
 const afterDecline = ({ fewerWakes, isGameDay }: OutcomePageInput): Partial<Page> => ({
   ...(fewerWakes ? { wakes: false } : { ends: ['APPROVE'] }),
   ...(isGameDay && {
-    todo: 'Wait: the game day gives up, and lets writes go on.',
+    todo: 'Wait: the game day will stop and let writes resume.',
     requests: [],
     move: undefined,
     wakes: false,
@@ -108,7 +110,7 @@ const afterDecline = ({ fewerWakes, isGameDay }: OutcomePageInput): Partial<Page
 type Lead = Pick<Page, 'clients' | 'refusal' | 'todo' | 'move' | 'requests' | 'wakes'>;
 
 const leadAfterStop = ({ outcome, state, availability }: OutcomePageInput): Lead => {
-  // The outcome of a dry run has no override, but its page says how a switchover can go on.
+  // A dry run's outcome does not include an override, but its page explains how a switchover can proceed.
   const overrideWith = outcome.overrideWith ?? overrideOfSwitchover(state);
   const result = { ...outcome, overrideWith, stoppedBy: parseCause(state.stopped).code };
   const { step, requests } = adviceAfterStop(result, state.run, { availability, evidence: state.assessment?.evidence });
@@ -133,7 +135,10 @@ const leadAfterChange = (facts: OutcomePageInput): Lead => {
   return { clients, todo, move: moveDone(facts), requests: [] };
 };
 
-/** A run that only published the same primary again has moved nothing. A separation ends with a rebuild, not a cooldown. */
+/**
+ * A run that only republished the same primary has not moved anything. A separation is followed by a rebuild, not a
+ * cooldown.
+ */
 const moveDone = ({ outcome, state, cooldownSeconds = 0 }: OutcomePageInput): Move | undefined => {
   const { region: to, promotedAt, switchNote } = outcome;
   const evidence = state.assessment?.evidence;
@@ -150,17 +155,19 @@ const moveDone = ({ outcome, state, cooldownSeconds = 0 }: OutcomePageInput): Mo
 };
 
 const leftUndone = ({ outcome, degraded }: Outcome, { assessment }: RunState): Advice | undefined => {
-  if (degraded.length > 0) return 'Check what this run left undone. It is named below.';
-  // Behind a cut link, the old primary's Region may never learn of the failover, so only this page can warn.
+  if (degraded.length > 0) return 'Review the steps that this run did not complete, listed below.';
+  // In a network partition, the old primary Region may never learn of the failover, so this page is the only warning.
   return outcome === 'lossy' && assessment && mayBeOnlyCutOff(assessment.evidence)
     ? stating(
         'StrayWrites',
-        advice`Check with \`${gdf('status')}\` whether the old primary still takes writes. If it does, keep writers away from it.`,
+        advice`Run \`${gdf('status')}\` to check whether the old primary is still accepting writes. If it is, keep writers away from it.`,
       )
     : undefined;
 };
 
-/** What to do after a switchover that may have lost writes. An old primary that is not demoted still loses more. */
+/**
+ * The advice after a switchover that may have lost writes. Until the old primary is demoted, more writes can be lost.
+ */
 const afterLoss = (state: RunState): Advice | undefined => {
   if (!hasSignOfLoss(state)) return undefined;
   const fence = state.verification?.fence;
@@ -172,11 +179,11 @@ const afterLoss = (state: RunState): Advice | undefined => {
     : tellOwners;
 };
 
-/** "Nothing changed" is true of this run only. So the subject says what else is at work. */
+/** "Nothing changed" applies only to this run, so the subject mentions any other change in progress. */
 const headlineOfHold = ({ heldBy }: Outcome, evidence: Evidence | undefined): string | undefined =>
-  heldBy === 'ClaimRefused' || heldBy === 'ClaimLost' ? 'another run is at work' : evidence && changeHeadline(evidence);
+  heldBy === 'ClaimRefused' || heldBy === 'ClaimLost' ? 'another run is active' : evidence && changeHeadline(evidence);
 
-/** The facts of a run that changed something: first what it cost, then what is left. */
+/** The facts for a run that changed something: first the impact, then the remaining work. */
 const whatWasDone = (outcome: Outcome, state: RunState): Pick<Page, 'facts' | 'details'> => ({
   facts: [
     ...(kindOf(outcome, state.run) === 'switchedOver'
@@ -194,12 +201,14 @@ const whatWasDone = (outcome: Outcome, state: RunState): Pick<Page, 'facts' | 'd
     ),
   ],
   details: [
-    ...(outcome.epoch ? [`Published under epoch ${formatEpoch(outcome.epoch)}.`] : []),
+    ...(outcome.epoch ? [`Published with epoch ${formatEpoch(outcome.epoch)}.`] : []),
     ...(outcome.outcome === 'separated' ? rebuildLines(outcome) : []),
   ],
 });
 
-/** An approval covers a guard, whatever its reason. So the check right before the call may have found a real doubt. */
+/**
+ * An approval covers a guard regardless of its reason, so the check just before the call may have found a real concern.
+ */
 const approvedLine = (objection: Objection, { assessment, promotion }: RunState): Advice => {
   if (!assessment || !isStandIn(objection.guard, assessment.evidence))
     return advice`${overridden}${guardLine(objection)}`;
@@ -207,27 +216,30 @@ const approvedLine = (objection: Objection, { assessment, promotion }: RunState)
   const doubt = decision.objections.find(({ guard }) => guard === objection.guard && !isStandIn(guard, evidence));
   return doubt
     ? advice`${overridden}${guardLine(doubt)}`
-    : standInLine(assessment.evidence, 'the approval took its place');
+    : standInLine(assessment.evidence, 'the approval was used instead');
 };
 
-/** A run may publish before ElastiCache shows the new roles. The other Region copies the parameter only then. */
+/**
+ * A run may publish before ElastiCache reports the new roles. The other Region does not copy the parameter until it
+ * does.
+ */
 const rolesLines = (check: PromotionCheck | undefined): string[] => {
   if (!check?.isAhead) return [];
   return [
     check.rolesShownAt === undefined
-      ? 'ElastiCache does not show the new roles yet. Until it does, the parameter of the other Region names the old primary.'
-      : `ElastiCache showed the new roles at ${timeOf(check.rolesShownAt)}. Clients that read only the parameter of the other Region waited until then.`,
+      ? 'ElastiCache does not report the new roles yet. Until it does, the parameter in the other Region points to the old primary.'
+      : `ElastiCache reported the new roles at ${timeOf(check.rolesShownAt)}. Clients that read only the parameter in the other Region had to wait until then.`,
   ];
 };
 
-/** The facts of a hold or a dry run. */
+/** The facts for a held run or a dry run. */
 const whyNot = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 'facts' | 'details'> => {
   const { decision, evidence } = state.assessment ?? {};
-  // People may have to decide about a failover, and need to know what it would lose.
+  // An operator may have to decide on a failover, and needs to know how much data it would lose.
   const isOpen = evidence && isHeldByEvidence(outcome) && state.run.mode !== 'switchover' && mayFailOver(evidence);
   const objections = currentObjections(outcome);
   const isUnconfirmed = objections.some(({ guard }) => guard === 'TooFewConfirmations');
-  // Its ages would contradict the first line. The request for approval has shown this evidence.
+  // The ages in this evidence would contradict the first line, and the approval request has already shown it.
   const isOld = outcome.heldBy === 'ApprovalDeclined' && isOutdated(state.assessment, new Date(outcome.closedAt));
   const isEndedByRun = (reason: string): boolean => reason === 'PromotionUntried' && state.run.mode === 'switchover';
   const loss = isOpen ? lossLines(evidence) : [];
@@ -250,29 +262,34 @@ const whyNot = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 
   };
 };
 
-/** Dates the run's evidence if the first line is not based on it. Its ages and its tense are those of the assessment. */
+/**
+ * Adds a timestamp to the run's evidence if the first line is not based on it. The evidence's ages and tense date from
+ * the assessment.
+ */
 const datingLine = ({ outcome, state: { assessment }, availability }: OutcomePageInput): string | undefined => {
   if (!assessment) return undefined;
   const hasRecovered = availability.state === 'served' && !wasServed(assessment.evidence);
   return hasRecovered || outcome.heldBy === 'ClaimLost' || isOutdated(assessment, new Date(outcome.closedAt))
-    ? `The rest is from this run's last check, at ${timeOf(assessment.assessedAt)}, and may be out of date:`
+    ? `The following is from this run's last check at ${timeOf(assessment.assessedAt)} and may be out of date:`
     : undefined;
 };
 
 const askedAgainLines = ({ heldBy, closedAt }: Outcome, { trigger, waits }: Run, { state }: Availability): string[] =>
   heldBy === 'ApprovalDeclined' && trigger === 'automatic' && state !== 'served'
-    ? [`If the outage lasts, you are asked again after ${timeOf(Date.parse(closedAt) + waits.approval * 1000)}.`]
+    ? [
+        `If the outage continues, you will be asked again after ${timeOf(Date.parse(closedAt) + waits.approval * 1000)}.`,
+      ]
     : [];
 
-/** `Reconcile` corrects the DNS record. Any other difference does not affect writes. */
+/** `Reconcile` corrects the DNS record. No other difference affects writes. */
 const followUpOn = (code: 'RecordNotChanged' | undefined, { assessment }: RunState): string => {
-  if (code !== 'RecordNotChanged') return 'Writes work. Check this again later.';
+  if (code !== 'RecordNotChanged') return 'Writes are not affected. Check this again later.';
   return assessment === undefined || mayAct(assessment.evidence.automation)
-    ? 'Reconcile tries again every minute.'
-    : 'Reconcile does not try again until automation is on.';
+    ? 'Reconcile will retry every minute.'
+    : 'Reconcile will not retry until automation is turned on.';
 };
 
-/** After `PlanChanged`, the evidence of the assessment is out of date. */
+/** After `PlanChanged`, the assessment's evidence is out of date. */
 const isHeldByEvidence = ({ outcome, heldBy }: Outcome): boolean => outcome === 'held' && heldBy !== 'PlanChanged';
 
 const currentObjections = ({ heldBy, objections }: Pick<Outcome, 'heldBy' | 'objections'>): readonly Objection[] =>
@@ -280,11 +297,13 @@ const currentObjections = ({ heldBy, objections }: Pick<Outcome, 'heldBy' | 'obj
 
 const mayFailOver = (evidence: Evidence): boolean => evidence.roles.here === 'SECONDARY' && !wasServed(evidence);
 
-/** Whether clients were served at the run's last assessment, before it changed anything. */
+/** Whether clients could write at the run's last assessment, before it changed anything. */
 export const wasServed = (evidence: Evidence | undefined): boolean =>
   evidence !== undefined && whoCanWrite(signsOf(evidence)).state === 'served';
 
-/** Why a run held, or what it would do. If a guard decided, the line of that guard has the reason. */
+/**
+ * Explains why a run was held, or what it would do. If a guard made the decision, that guard's line gives the reason.
+ */
 const reasonLines = ({ outcome, reason, objections, heldBy }: Outcome, decision: Decision | undefined): Advice[] => {
   const byGuard =
     heldBy === undefined && objections.some(({ guard }) => guard === decision?.code) ? decision : undefined;
@@ -302,7 +321,7 @@ const kindOf = ({ outcome, degraded }: Outcome, { mode }: Pick<Run, 'mode'>): Pa
   return degraded.length > 0 ? 'degraded' : 'failedOver';
 };
 
-/** The runbook sections for the page: one for each reason of a hold, or the section on what people must do now. */
+/** The page's runbook sections: one for each reason that the run was held, or the section on what to do next. */
 const about = ({ outcome, degraded, objections, heldBy }: Outcome): Page['about'] => {
   if (outcome === 'separated') return [rebuilding];
   if (outcome === 'lossless' || outcome === 'lossy' || outcome === 'adopted')
@@ -314,12 +333,15 @@ const about = ({ outcome, degraded, objections, heldBy }: Outcome): Page['about'
 
 const over = 'After it is over';
 
-/** The run measures the wait at its own Region's parameter. The other parameters, DNS and the flag may follow later. */
+/**
+ * The run measures downtime at its own Region's parameter. The other parameters, DNS and the takeover flag may be
+ * updated later.
+ */
 const waitLine = ({ region, rtoMs }: Outcome, bound: 'at most' | 'about'): Advice => {
   const what =
     bound === 'about'
-      ? `As ${region} saw it, the cache accepted no writes`
-      : `Writes through the parameter of ${region} were interrupted`;
+      ? `As observed from ${region}, writes were unavailable`
+      : `For clients that read the parameter in ${region}, writes were interrupted`;
   if (rtoMs === undefined) return `${what} for an unknown time.`;
   return advice`${what} for ${bound} ${bound === 'about' ? statedSeconds('WaitedMs', rtoMs) : inSeconds(rtoMs)}.`;
 };
@@ -327,25 +349,28 @@ const waitLine = ({ region, rtoMs }: Outcome, bound: 'at most' | 'about'): Advic
 const figuresOfSwitchover = (result: Outcome, { requestedBy, reason }: Run): Advice[] => [
   waitLine(result, 'at most'),
   result.outcome === 'lossless'
-    ? 'No acknowledged write was lost.'
-    : stating('MayLose', 'Acknowledged writes may be lost. The reason is below.'),
+    ? 'No acknowledged writes were lost.'
+    : stating('MayLose', 'Acknowledged writes may be lost. See the reason below.'),
   ...(result.recoveryPoint === undefined
     ? []
     : [
-        advice`At risk are the writes that the old primary took since ${statedTime('LostSince', result.recoveryPoint)}.`,
+        advice`Writes that the old primary accepted after ${statedTime('LostSince', result.recoveryPoint)} are at risk.`,
       ]),
   quoted(
     ended(
-      `The primary was moved on purpose${requestedBy === undefined ? '' : `, by ${requestedBy}`}${reason === undefined ? '' : `: ${reason}`}`,
+      `This was a planned switchover${requestedBy === undefined ? '' : `, requested by ${requestedBy}`}${reason === undefined ? '' : `: ${reason}`}`,
     ),
   ),
 ];
 
-/** Whether a run that promoted nothing was the first to publish a move. Only then does it date the promotion itself. */
+/**
+ * Whether a run that did not promote anything was the first to publish a new primary. Only then does the run set the
+ * promotion time itself.
+ */
 const isNewPrimary = ({ promotedAt }: Outcome, state: RunState): boolean =>
   promotedAt !== undefined && promotedAt === state.promotion?.calledAt && !isOnlyRestored(state);
 
-/** A missing parameter is published with a new `promotedAt` too, although no other Region was published last. */
+/** A missing parameter is also republished with a new `promotedAt`, even though the primary has not changed. */
 const isOnlyRestored = ({ assessment }: RunState): boolean => {
   if (!assessment) return false;
   const { here, roles, highestEpoch } = assessment.evidence;
@@ -353,52 +378,51 @@ const isOnlyRestored = ({ assessment }: RunState): boolean => {
 };
 
 /**
- * What the promotion before an adoption may have lost. The run's note replaces the one from which `Reconcile` reports a
- * move for an hour, so this page may be the only one about it.
+ * Describes the data that the promotion before an adoption may have lost. This run's record replaces the one that
+ * `Reconcile` uses to report a cutover for an hour, so this page may be the only notice.
  */
 const lossBeforeAdoption = (result: Outcome, state: RunState): Advice[] => {
   const { promotedAt, closedAt } = result;
   if (isNewPrimary(result, state)) return [unknownLoss];
   if (promotedAt === undefined || isOnlyRestored(state) || ageOf(promotedAt, Date.parse(closedAt)) > hourMs) return [];
-  const when = `The last failover, or promotion by hand, was at ${timeOf(promotedAt)}.`;
-  return [stating('LossOpen', `${when} Writes that were not replicated by then may be lost.`)];
+  const when = `The last failover or manual promotion was at ${timeOf(promotedAt)}.`;
+  return [stating('LossOpen', `${when} Writes that had not replicated by then may be lost.`)];
 };
 
 const figures = (result: Outcome, state: RunState): Advice[] => {
   const { outcome, rpoBoundMs, recoveryPoint, region } = result;
   if (outcome === 'adopted') return lossBeforeAdoption(result, state);
   return [
-    // An old primary that still served clients takes writes until it is demoted, so the measured time is an upper limit.
+    // An old primary that was still available keeps accepting writes until it is demoted, so the measured time is an
+    // upper bound.
     waitLine(result, wasServed(state.assessment?.evidence) ? 'at most' : 'about'),
     rpoBoundMs === undefined
-      ? stating('LossOpen', 'Acknowledged writes may be lost. How many is unknown.')
-      : advice`Acknowledged writes may be lost: those that the old primary took in about its last ${statedSeconds('LostLastMs', rpoBoundMs)}.`,
+      ? stating('LossOpen', 'An unknown number of acknowledged writes may be lost.')
+      : advice`About the last ${statedSeconds('LostLastMs', rpoBoundMs)} of writes that the old primary acknowledged may be lost.`,
     ...arrivedLines(region, recoveryPoint),
-    // The old primary does not learn of a separation, and still acts as a primary.
+    // The old primary is unaware of a separation and keeps acting as a primary.
     ...(outcome === 'separated'
       ? [
-          `The old primary may still take writes. They never reach ${region}.`,
+          `The old primary may still be accepting writes, which will never reach ${region}.`,
           'No other Region can take over until you have rebuilt the Global Datastore.',
         ]
-      : ['If the old primary takes more writes before it becomes a secondary, those may be lost too.']),
+      : ['Any further writes that the old primary accepts before it becomes a secondary may also be lost.']),
   ];
 };
 
-/** The approval, the overridden guards and the switch, as lines of the page. */
+/** Formats the approval, the overridden guards and the automation switch as page lines. */
 const byPeople = ({ waived = [], approvedBy, switchNote, objections }: Outcome): Advice[] => [
   ...(approvedBy === undefined ? [] : [quoted(approvalLine(approvedBy))]),
   ...waived.map((each) => advice`${overridden}${guardLine(each)}`),
   ...(switchNote === undefined || objections.some(({ guard }) => guard === 'AutomationOff')
     ? []
-    : [quoted(`The switch: ${switchNote}.`)]),
+    : [quoted(`Automation switch: ${switchNote}.`)]),
 ];
 
 const approvalLine = (name: string): string =>
-  name === unnamed || name === anonymous
-    ? 'Approved by somebody who gave no name.'
-    : `Approved by ${name} (name not verified).`;
+  name === unnamed || name === anonymous ? 'Approved anonymously.' : `Approved by ${name} (name not verified).`;
 
-/** While a higher epoch is published, no acknowledgement of this promotion counts. */
+/** While a higher epoch is published, acknowledging this promotion has no effect. */
 const isSuperseded = ({ publication }: RunState): boolean =>
   publication?.some((part) => 'failed' in part && part.failed.Error === 'Superseded') ?? false;
 
@@ -406,10 +430,10 @@ const acknowledgement = (
   { outcome, datastore, region, epoch, promotedAt }: Outcome,
   { others, mode }: { others: readonly Region[]; mode: Run['mode'] },
 ): NonNullable<Page['commands']> => {
-  // A separation ends with a rebuild and not with a cooldown, and a switchover starts no cooldown.
+  // A separation is followed by a rebuild rather than a cooldown, and a switchover does not start a cooldown.
   if (outcome === 'separated' || !epoch || promotedAt === undefined || mode === 'switchover') return [];
   if (others.length === 0) return [];
-  const why = `During the cooldown, automation does not fail over to ${others.join(' or ')}. If this failover was right, you can end the cooldown`;
+  const why = `During the cooldown, automation will not fail over to ${others.join(' or ')}. If this failover was justified, you can end the cooldown`;
   return [{ why, condition: 'if', ...acknowledgeCommand({ datastore, region, epoch, promotedAt }) }];
 };
 
@@ -420,7 +444,10 @@ interface Promoted {
   readonly promotedAt: string;
 }
 
-/** The commands that acknowledge a failover to `region`. Only that Region is known to answer. The others read it there. */
+/**
+ * The commands that acknowledge a failover to `region`. That is the only Region known to respond, so the others read
+ * the acknowledgement from it.
+ */
 export const acknowledgeCommand = ({ datastore, region, epoch, promotedAt }: Promoted): Omit<PageCommand, 'why'> => {
   const value = JSON.stringify({ epoch: epoch.counter, region: epoch.region, promotedAt, by: 'YOUR NAME' });
   return {

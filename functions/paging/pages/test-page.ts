@@ -12,19 +12,19 @@ interface Test {
   readonly now: Date;
 }
 
-/** The page of `gdf ready --page`. */
+/** The page that `gdf ready --page` sends. */
 export const testPage = ({ deployment, region, by, now }: Test): Page => ({
   kind: 'test',
   datastore: 'paging',
   region,
   clients: { state: 'unchecked' },
-  summary: 'This is a test. It says nothing about clients.',
-  todo: `Tell ${by ?? 'the sender'} that this page arrived.`,
+  summary: 'This is only a test. It does not report on client availability.',
+  todo: `Let ${by ?? 'the sender'} know that you received this page.`,
   facts: [
     advice`It was sent at ${timeOf(now.getTime())} with ${gdf('ready --page')}.`,
-    `CloudWatch sends a second test from ${region}: the alarm ${testAlarmOf(deployment)}.`,
+    `CloudWatch will send a second test from ${region}, using the ${testAlarmOf(deployment)} alarm.`,
   ],
   about: ['Test the pages'],
-  // A test that nobody resolved must not swallow the next one.
+  // An unresolved test incident must not suppress the next one.
   occasion: now.toISOString(),
 });

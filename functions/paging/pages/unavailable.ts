@@ -33,12 +33,15 @@ interface UnservedFacts extends OutageFacts {
   readonly availability: Availability;
   readonly decision: Decision;
   readonly evidence: Evidence;
-  /** When people declined the last request for approval. */
+  /** When the last approval request was declined. */
   readonly declinedAt?: string | undefined;
   readonly beside: Beside;
 }
 
-/** Nothing shows that clients are served, and no Region is promoted without people. */
+/**
+ * The page for an outage that needs an operator: there is no evidence that clients can write, and no Region will be
+ * promoted automatically.
+ */
 export const unservedPage = (facts: UnservedFacts): Page => {
   const { datastore, region, outage, availability, decision, evidence, declinedAt, beside } = facts;
   const { unread } = beside;
@@ -46,7 +49,8 @@ export const unservedPage = (facts: UnservedFacts): Page => {
   const known = factsOfEvidence(evidence, { availability, beside });
   const step = nextStep(known);
   const objections = decision.objections.filter(({ guard }) => isAssessed(guard, evidence));
-  // A run may ask people although confirmations are missing. Then that guard does not explain the hold.
+  // A run may request approval even though confirmations are missing. In that case, this guard is not the reason for
+  // the hold.
   const isHeld =
     isPrimary || objections.some(({ guard }) => guard !== 'TooFewConfirmations' || decision.action === 'hold');
   const [first = 'Holds', ...others] = objections.map(({ guard }) => guard);
@@ -77,22 +81,22 @@ export const unservedPage = (facts: UnservedFacts): Page => {
   };
 };
 
-/** A failover removes none of these causes, so their pages leave out its guards and its loss. */
+/** A failover would not fix any of these causes, so their pages omit the failover guards and the expected loss. */
 const sectionsOfCauses: Partial<Record<StepCode, string>> = {
   FreeMemory: 'CacheFull',
   CloseConnections: 'CacheFull',
   CorrectLogin: 'PrimaryOutOfReach',
 };
 
-/** A Region that cannot see its own role may be the primary itself, so its promotion is not assessed. */
+/** A Region that cannot determine its role may be the primary itself, so its promotion is not assessed. */
 const isAssessed = (guard: Guard, evidence: Evidence): boolean =>
   isRoleUnknown(evidence) ? guard === 'RolesUnclear' : guard !== 'TooFewConfirmations' || hasAskedOutside(evidence);
 
-/** `Reconcile` asks the witness and the client alarms only once data has stopped. */
+/** `Reconcile` queries the witness and the client alarms only after replication has stopped. */
 const hasAskedOutside = ({ roles, dataArriving, badSince }: Evidence): boolean =>
   roles.here === 'SECONDARY' && (badSince !== undefined || dataArriving.verdict === 'stopped');
 
-/** The evidence that `Reconcile` has. */
+/** Formats the evidence that `Reconcile` has collected. */
 export const seenLines = (evidence: Evidence): string[] => {
   if (isRoleUnknown(evidence)) return roleLines(evidence);
   return hasAskedOutside(evidence)
@@ -100,7 +104,7 @@ export const seenLines = (evidence: Evidence): string[] => {
     : evidenceLines({ ...evidence, confirmations: evidence.confirmations.filter(({ by }) => by === 'ownReach') });
 };
 
-/** What a failover would risk and lose, as far as `Reconcile` knows. */
+/** Describes the risks and the expected loss of a failover, based on the evidence that `Reconcile` has. */
 export const stakeLines = (evidence: Evidence): Advice[] =>
   isRoleUnknown(evidence) || evidence.roles.here === 'PRIMARY'
     ? []
@@ -108,19 +112,19 @@ export const stakeLines = (evidence: Evidence): Advice[] =>
 
 const isRoleUnknown = ({ roles, separated }: Evidence): boolean => roles.here === 'unknown' && separated === undefined;
 
-/** Another Region may hold the last copy of the data, and would lose it once the primary's nodes are replaced. */
+/** Another Region may have the last copy of the data, and would lose it when the primary's nodes are replaced. */
 const beforeRepair = ({ code }: Step, region: Region): string[] => {
   if (code === 'CheckSeparated' || code === 'AskClients') return [];
   return code === 'RepairOnlyCluster'
     ? ['Warning: new nodes start empty.']
-    : [comeBackEmpty(region), 'If only they have the data, save it from there before you replace nodes.'];
+    : [comeBackEmpty(region), 'If only the other Regions have the data, save it from there before you replace nodes.'];
 };
 
-/** Why nothing was promoted, although `Reconcile` finds no guard that objects. */
+/** Explains why no Region was promoted even though `Reconcile` finds no blocking guard. */
 const whyNothing = (outage: string, declinedAt: string | undefined): Advice =>
   declinedAt !== undefined && declinedAt >= outage
     ? `The failover was declined at ${timeOf(declinedAt)}. You will be asked again later.`
-    : advice`The last run did not fail over. \`${gdf('history')}\` says why.`;
+    : advice`The last run did not fail over. Run \`${gdf('history')}\` to see why.`;
 
 interface ReconcileFailure extends Assessed {
   readonly datastore: string;
@@ -131,7 +135,8 @@ interface ReconcileFailure extends Assessed {
 }
 
 /**
- * `Reconcile` keeps failing, so this Region promotes and publishes nothing, and nothing shows that clients are served.
+ * The page for a Region that cannot promote or publish because `Reconcile` keeps failing, while there is no evidence
+ * that clients can write.
  */
 export const reconcileFailsPage = (facts: ReconcileFailure): Page => {
   const { datastore, region, situation, evidence, failure, settings } = facts;
@@ -141,22 +146,22 @@ export const reconcileFailsPage = (facts: ReconcileFailure): Page => {
     kind: 'failed',
     datastore,
     region,
-    headline: 'nothing here can fail over',
+    headline: 'this Region cannot fail over',
     clients: availability,
     refusal: known.availability.refusal,
     todo: todoFor(nextStep(known)),
     move: failoverTarget(known) ? moveOf('offered', evidence) : undefined,
     facts: [
-      `Reconcile has failed since ${timeOf(failure.since)}. Until it works, ${region} promotes and publishes nothing.`,
+      `Reconcile has been failing since ${timeOf(failure.since)}. Until it recovers, ${region} will not promote or publish anything.`,
       ended(`${failure.reason}: ${failure.detail}`),
       ...(evidence.roles.here === 'PRIMARY' ? [] : lossLines({ ...evidence, confirmations: [] })),
     ],
-    // Neither the witness nor the client alarms were asked, and what `Probe` remembers cannot be read.
+    // The witness and the client alarms were not queried, and the state that `Probe` stores cannot be read.
     details: evidenceLines({ ...evidence, confirmations: [] }),
     commands: failoverTarget(known)
       ? [
           {
-            why: `To promote ${region} by hand, once you know that the primary is lost`,
+            why: `To promote ${region} manually, once you have confirmed that the primary is lost`,
             condition: 'once',
             command: promotionCommand(settings, region),
           },
