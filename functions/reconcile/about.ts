@@ -6,24 +6,24 @@ import { isCheckOverdue, obstaclesIn } from '../problems/memory.ts';
 import { dateOf } from '../shared/time.ts';
 import { datastoresIn } from '../state/observation.ts';
 
-/** Each member of `About` must be named, so that a member that is renamed at one end does not compile. */
+/** Requires every member of `About`, so that renaming one on only one side is a compile error. */
 type Answer = { readonly [Member in keyof Required<About>]: About[Member] };
 
-/** What the journal has of the datastore in the request, if it names one. */
+/** The journal data for the requested datastore, if the request specifies one. */
 interface Stored extends Pick<About, 'gameDayPause'> {
   readonly memory: ReconcileMemory | undefined;
   readonly now: number;
 }
 
-/** What this Region tells another Region about itself. */
+/** Builds the status that this Region reports to another Region. */
 export const aboutThisRegion = (
   { config, region, deployment = 'unknown' }: Pick<Settings, 'config' | 'region' | 'deployment'>,
   { memory, gameDayPause, now }: Stored,
 ): Answer => {
   const obstacles = obstaclesIn(memory);
-  // `Probe` may have stopped too, and then nothing here pages. The primary does.
+  // `Probe` may have stopped too, in which case this Region cannot page. The primary Region pages instead.
   if (memory?.checkedAheadAt && isCheckOverdue(memory.checkedAheadAt, now)) {
-    const detail = `Reconcile in ${region} has not checked since ${dateOf(memory.checkedAheadAt)}`;
+    const detail = `Reconcile in ${region} has not run its checks since ${dateOf(memory.checkedAheadAt)}`;
     obstacles.push({ reason: 'StandbySilent', detail });
   }
   const announces = datastoresIn(config, region).flatMap(([name, { announcePrimary }]) =>

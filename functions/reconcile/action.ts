@@ -9,26 +9,26 @@ import type { Observation } from '../state/observation.ts';
 import { noWrites } from '../state/own-region.ts';
 import type { Previous } from '../state/published-parameter.ts';
 
-/** What `Reconcile` does about the publication of one datastore in this Region. */
+/** The action that `Reconcile` takes on one datastore's published endpoint in this Region. */
 export type ReconcileAction =
-  /** The parameter is right. The DNS record must agree with `parameter`. People are reminded of the `notice`. */
+  /** The parameter is correct, and the DNS record must match `parameter`. Any `notice` is paged as a reminder. */
   | {
       readonly kind: 'settled';
       readonly parameter: PublishedEndpoint | undefined;
       readonly notice?: Notice;
     }
-  /** Publish this Region under the epoch in its journal: its run died between promotion and publication. */
+  /** Publish this Region with the epoch in its journal, because its run died between promotion and publication. */
   | { readonly kind: 'finish'; readonly epoch: Epoch }
   /**
-   * Publish this Region under a new epoch: people promoted it, or its journal was lost, which `recovered` describes, or an
-   * edit has replaced `previous`.
+   * Publish this Region with a new epoch, because it was promoted manually, its journal was lost (see `recovered`), or
+   * an edit replaced `previous`.
    */
   | { readonly kind: 'adopt'; readonly recovered?: string; readonly previous?: Previous }
   /** Publish this Region for the first time. */
   | { readonly kind: 'first' }
-  /** Copy another Region's parameter of a higher epoch, confirmed by that Region's own API. */
+  /** Copy another Region's parameter that has a higher epoch and is confirmed by that Region's API. */
   | { readonly kind: 'copy'; readonly parameter: PublishedEndpoint }
-  /** Nothing may be written. People are paged, unless the reason is a run at work. */
+  /** Do not write anything. The hold is paged, unless the reason is a run in progress. */
   | Hold;
 
 export interface Notice {
@@ -42,7 +42,7 @@ export interface Hold {
   readonly kind: 'hold';
   readonly reason: HoldReason;
   readonly detail: string;
-  /** The run with which people can resolve the hold: the Region to start it in, and the guards that it must waive. */
+  /** The run that an operator can start to resolve the hold: its Region, and the guards that it must override. */
   readonly byRun?: { readonly region: Region; readonly override: readonly Guard[] };
 }
 
@@ -58,7 +58,7 @@ export type HoldReason =
   | 'Unreadable'
   | 'NotAMember';
 
-/** The facts from which the action follows. */
+/** The facts that determine the action. */
 export interface PlanInput {
   readonly observation: Observation;
   readonly assessed: Assessed;

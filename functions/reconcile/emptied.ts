@@ -8,20 +8,23 @@ import { dayMs, minuteMs } from '../shared/time.ts';
 import { highestReadEpoch } from '../state/journal-behind.ts';
 import type { Observed } from './pass.ts';
 
-/** `Probe` may note the same loss this much later than `Reconcile` saw it. */
+/** `Probe` may record the same loss up to this long after `Reconcile` detected it. */
 const sameLossMs = 2 * minuteMs;
 
 interface Emptied {
-  /** When `Probe` saw it last, as Unix time in milliseconds. */
+  /** When `Probe` last detected the loss, as Unix time in milliseconds. */
   readonly at: number;
   readonly shards: readonly string[];
   /** No node restarted. */
   readonly isFlush: boolean;
-  /** What `Reconcile` notes once it has paged this. */
+  /** The time that `Reconcile` records after paging this loss. */
   readonly notedAt: number;
 }
 
-/** The shards of this Region's cache that lost their keys, and that `Reconcile` has not dealt with. A restart comes first. */
+/**
+ * Returns the local shards that lost their keys and that `Reconcile` has not handled yet. A restart takes priority over
+ * a flush.
+ */
 export const newlyEmptied = ({
   observation: { probe, readAt },
   memory,
@@ -33,11 +36,11 @@ export const newlyEmptied = ({
   const shards = newsBy(isFlush ? 'flushedAt' : 'emptiedAt');
   if (shards.length === 0) return undefined;
   const at = Math.max(...shards.map(({ at }) => at));
-  // The page about a flush wakes nobody, so it must not cover a restart that follows.
+  // A flush page does not open an incident, so it must not suppress the page for a subsequent restart.
   return { at, shards: shards.map(({ shard }) => shard), isFlush, notedAt: isFlush ? at - sameLossMs : readAt };
 };
 
-/** One check writes a new heartbeat, and only the next one sees that its count has begun again. */
+/** One check writes a new heartbeat, and only the next check detects that its counter has been reset. */
 const unseenMs = 2 * minuteMs;
 
 export const lossOf = ({ at, isFlush }: Pick<Emptied, 'at' | 'isFlush'>): Loss => ({
@@ -46,7 +49,7 @@ export const lossOf = ({ at, isFlush }: Pick<Emptied, 'at' | 'isFlush'>): Loss =
   isFlush,
 });
 
-/** The losses of a primary that `Probe` has just seen. `Reconcile` may not have noted them yet. */
+/** Returns the primary's key losses that `Probe` has just detected. `Reconcile` may not have recorded them yet. */
 export const freshLosses = (probe: ProbeMemory | undefined): readonly Loss[] =>
   probe?.role === 'PRIMARY'
     ? probe.shards
@@ -59,8 +62,9 @@ export const freshLosses = (probe: ProbeMemory | undefined): readonly Loss[] =>
     : [];
 
 /**
- * The loss that a secondary has copied from its primary. The secondary's Region may make the next backup. Undefined if it
- * has only just become a secondary: an old primary that came back empty has lost nothing of the clients.
+ * Returns the key loss that a secondary has replicated from its primary, because the secondary's Region may create the
+ * next backup. Undefined if it has only just become a secondary: an old primary that came back empty has not lost any
+ * client data.
  */
 export const copiedLoss = (
   { observation, memory }: Pick<Observed, 'observation' | 'memory'>,
@@ -70,7 +74,7 @@ export const copiedLoss = (
     ? lossOf({ at, isFlush: observation.probe?.shards.some(({ flushedAt }) => flushedAt === at) === true })
     : undefined;
 
-/** The backups of a datastore that a loss puts in doubt, as seen from the Region of its primary. */
+/** Lists the datastore's backups that a key loss makes suspect, from the primary Region's point of view. */
 export const backupsAtStake = (
   { config, region }: Pick<Settings, 'config' | 'region'>,
   { datastore, isFlush }: { readonly datastore: string; readonly isFlush: boolean },

@@ -7,7 +7,10 @@ import { durationOf, timeOf } from '../shared/time.ts';
 import { isFirst } from './outage-ongoing.ts';
 import type { Planned } from './pass.ts';
 
-/** The primary fails again and again. Once paged, that lasts until it has been calm for a while, so it wakes only once. */
+/**
+ * Detects a primary that fails repeatedly. Once paged, the problem stays open until the primary has been stable for a
+ * while, so it opens only one incident.
+ */
 export const flappingPrimary = (planned: Planned): readonly Problem[] => {
   const { here, probe, incident, readAt } = planned.observation;
   const gaps = probe?.gaps;
@@ -18,11 +21,14 @@ export const flappingPrimary = (planned: Planned): readonly Problem[] => {
   const isNew = isFlapping(untold) && isWatcher(planned);
   if (!isNew && !lastPagedAt(planned.memory, 'PrimaryFlapping')) return [];
   const since = timeOf(Math.min(...times.map(({ from }) => from)));
-  const detail = `since ${since}, the checks of ${primary} from ${here} have failed for ${durationOf(totalMs(times))} in all. The last gap ended at ${timeOf(lastGapEnd(gaps))}`;
+  const detail = `since ${since}, health checks of ${primary} from ${here} have failed for a total of ${durationOf(totalMs(times))}. The last gap ended at ${timeOf(lastGapEnd(gaps))}`;
   return [{ reason: 'PrimaryFlapping', detail }];
 };
 
-/** Every Region sees the gaps, and one pages them: the standby that would take over, or a primary that has none. */
+/**
+ * Every Region detects the gaps, but only one pages them: the standby that would take over, or a primary without a
+ * standby.
+ */
 const isWatcher = ({ observation, assessed: { evidence } }: Planned): boolean => {
   const { here, separated, roles } = evidence;
   if (separated !== undefined) return separated === here;

@@ -9,17 +9,21 @@ import type { CallResult } from '../ports.ts';
 import { isOfReplication } from '../readiness/replication.ts';
 
 /**
- * Nobody waits for a Region that cannot take over. Only that Region sees its cache, its login and its switch. So it notes
- * in every pass what holds it, and in an outage the other Regions ask it for that note.
+ * Other Regions do not wait for a Region that cannot take over. Only that Region can check its own cache, credentials
+ * and automation switch, so it records what blocks it in every pass, and the other Regions query that record during an
+ * outage.
  */
 
-/** One failed read proves nothing: a pass this much later must see the same. */
+/** A single failed read proves nothing, so a pass this much later must confirm it. */
 const lastingMs = 45_000;
 
-/** The guards that hold runs in one Region, whatever the outage is like. */
+/** The guards that block runs in one Region, regardless of the kind of outage. */
 const ownGuards: readonly Guard[] = ['TargetUnfit', 'AutomationOff', 'JournalBehind'];
 
-/** What keeps this Region from taking over. A Region that has just taken over is not unable, although others may not know yet. */
+/**
+ * Returns what prevents this Region from taking over. A Region that has just taken over is not reported as unable, even
+ * if the others have not detected the takeover yet.
+ */
 export const ownInability = (
   evidence: Evidence,
   { memory, policy }: { readonly memory: ReconcileMemory | undefined; readonly policy: Policy },
@@ -27,7 +31,7 @@ export const ownInability = (
   const { here: region, roles, dataArriving, readAt: now } = evidence;
   const against = objections(evidence, policy, now);
   const held = against.find(({ guard }) => ownGuards.includes(guard))?.reason;
-  // Its replication broke while clients were served, so another standby most likely holds newer data.
+  // Replication to this Region broke while clients could still write, so another standby most likely has newer data.
   const stale = against.some(({ guard }) => guard === 'LossAboveLimit')
     ? memory?.obstacles?.find(isOfReplication)
     : undefined;
@@ -36,8 +40,9 @@ export const ownInability = (
 };
 
 /**
- * What keeps the preferred Region from taking over, by its answer. It reports only what has lasted. Without an `answer`
- * it was not asked, and its last one counts until that is too old.
+ * Returns what prevents the preferred Region from taking over, according to its response, which includes only
+ * persistent problems. If `answer` is undefined, the Region was not queried and its last response applies until it
+ * expires.
  */
 export const preferredInability = (
   answer: CallResult<string | undefined> | undefined,
@@ -49,7 +54,7 @@ export const preferredInability = (
 ): Inability | undefined => {
   if (answer === undefined) return freshInability(memory, { region, now });
   if (answer.outcome !== 'answered')
-    return seenAgain(memory, { region, detail: `its function Reconcile does not answer (${answer.detail})`, now });
+    return seenAgain(memory, { region, detail: `its Reconcile function is not responding (${answer.detail})`, now });
   return answer.value === undefined ? undefined : { region, detail: answer.value, seenAt: now, countsFrom: now };
 };
 

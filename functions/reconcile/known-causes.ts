@@ -9,8 +9,8 @@ import type { Applied } from './pass.ts';
 type Found = Pick<Applied, 'problems' | 'observation' | 'memory' | 'causes'>;
 
 /**
- * With `fewerWakes: 'grouped'`, the first page of a problem wakes nobody if people know its cause. If the problem lasts
- * until its page is repeated, that page wakes them.
+ * With `fewerWakes: 'grouped'`, a problem's first page does not open an incident if its cause has already been
+ * reported. If the problem persists, the repeated page does.
  */
 export const withKnownCauses = (pass: Found): readonly Problem[] =>
   pass.problems.map((problem) => {
@@ -20,11 +20,11 @@ export const withKnownCauses = (pass: Found): readonly Problem[] =>
     return isKnown && lastPagedAt(pass.memory, reason) === undefined ? { ...problem, wakes: false } : problem;
   });
 
-/** Whether the only standby is the Region that a failover has replaced, and that has not returned since. */
+/** Whether the only standby is the Region that a failover replaced, and it has not returned since. */
 export const lacksOnlyReplaced = ({ groups, incident: { outage } }: Observation): boolean =>
   groups.size === 2 && outage !== undefined && awaitsReplaced(outage);
 
-/** This Region's cache was the primary, and has not answered since a failover replaced it. */
+/** Whether this Region's cache was the primary and has not responded since a failover replaced it. */
 const isReplacedCache = ({ observation }: Found): boolean => {
   const { probe, touch } = observation;
   const replacedAt = Date.parse(highestPublished(observation)?.promotedAt ?? '');
@@ -36,7 +36,10 @@ const isReplacedCache = ({ observation }: Found): boolean => {
   );
 };
 
-/** Each Region that does not follow has paged `AutomationOff`: a Region reports a difference only after its page. */
+/**
+ * Whether every Region that does not follow has paged `AutomationOff`. A Region reports a difference to others only
+ * after paging it.
+ */
 const isPausePaged = ({ causes: { obstacles } }: Found): boolean =>
   obstacles.size > 0 &&
   [...obstacles.values()]

@@ -13,10 +13,10 @@ import { publishedHere, rememberHosts } from '../state/published-parameter.ts';
 import { primaryIn } from '../state/roles.ts';
 import type { Failing, Paged, Planned } from './pass.ts';
 
-/** What the next pass must know of this one, except for the differences. */
+/** Returns the state that the next pass needs from this one, except for the differences. */
 export const rememberPass = (pass: Paged): ReconcileMemory => {
   const { observation, assessed, memory, retrigger, readiness, emptiedNotedAt, adoptionNotedAt, inabilities } = pass;
-  // A pass that cannot read the status does not end a change.
+  // If the pass cannot read the status, an ongoing change is assumed to continue.
   const isRead = valueIfAnswered(observation.groups.get(observation.here)) !== undefined;
   const changingSince = assessed.evidence.change?.since ?? (isRead ? undefined : memory?.changingSince);
   const primaryApiSeenAt = rememberPrimaryApi(assessed.evidence, memory?.primaryApiSeenAt);
@@ -40,7 +40,10 @@ export const rememberPass = (pass: Paged): ReconcileMemory => {
   };
 };
 
-/** A successor that is known only from DNS has put its endpoint into the record. That record stays ours to change. */
+/**
+ * A successor that is known only from DNS has written its endpoint to the DNS record, which this Region is still
+ * allowed to change.
+ */
 const successorsHost = ({ observation, assessed: { evidence } }: Planned): string[] => {
   const { successor, dns } = evidence;
   const host = dns?.record?.host;
@@ -49,7 +52,7 @@ const successorsHost = ({ observation, assessed: { evidence } }: Planned): strin
     : [];
 };
 
-/** Whether this Region has seen itself as SECONDARY, and under which epochs. */
+/** Tracks whether this Region has observed itself as SECONDARY, and at which epochs. */
 export const rememberRole = (before: RoleMemory | undefined, observation: Observation): RoleMemory => {
   const { here, groups } = observation;
   const members = valueIfAnswered(groups.get(here))?.members ?? [];
@@ -64,7 +67,7 @@ export const rememberRole = (before: RoleMemory | undefined, observation: Observ
   };
 };
 
-/** What a pass has learnt about the intent in its journal, and later decisions must know. */
+/** Returns the progress that a pass has observed on the journal's intent, for later decisions. */
 export const progressOf = ({ action, observation, intentOwner }: Planned): IntentProgress => {
   const { here, groups, incident, ahead, readAt } = observation;
   const [intent, group, now] = [newestIntent(incident), groups.get(here), new Date(readAt).toISOString()];
@@ -79,17 +82,20 @@ export const progressOf = ({ action, observation, intentOwner }: Planned): Inten
   };
 };
 
-/** Adds a failed pass to those before it. */
+/** Adds a failed pass to the current series of failures. */
 export const failedAgain = (before: Failing | undefined, { error, now }: { error: Error; now: number }): Failing => {
   const passes = (before?.passes ?? 0) + 1;
   return { ...before, reason: error.name, detail: error.message, since: before?.since ?? now, lastAt: now, passes };
 };
 
-/** The alarm `reconcile-failing` has fired after this time, or after this many failures: the scheduler has jitter. */
+/**
+ * The `reconcile-failing` alarm has fired after this time or, because the scheduler has jitter, after this many
+ * failures.
+ */
 const alarmAfterMs = 2 * minuteMs;
 const alarmAfterPasses = 3;
 
-/** Adds a failure that people know of to the paged differences, so that its end is paged too. */
+/** Adds a failure that has already alerted to the paged differences, so that its resolution is paged too. */
 export const withFailure = (
   memory: ReconcileMemory | undefined,
   failing: Failing | undefined,

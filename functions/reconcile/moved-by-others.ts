@@ -12,22 +12,25 @@ import { isSuspect } from '../state/edited-parameter.ts';
 import { publishedHere } from '../state/published-parameter.ts';
 import type { Planned } from './pass.ts';
 
-/* What another tool or a colleague has moved. `Reconcile` has led clients to the primary, and no run tells people. */
+/*
+ * Changes made by another tool or a colleague. `Reconcile` has pointed clients to the primary, and there is no run to
+ * report it.
+ */
 
 export type Adoption = Cooldown & Pick<PublishedEndpoint, 'epoch'>;
 
-/** The promotion by somebody else that an earlier pass has published, unless a pass has dealt with it. */
+/** Returns an external promotion that an earlier pass published and that has not been handled yet. */
 export const newAdoption = ({ observation, memory }: Planned): Adoption | undefined => {
   const { intent } = observation.incident;
   const { promotedAt, separated } = publishedHere(observation) ?? {};
-  // A Region that only publishes itself again keeps the earlier `promotedAt`.
+  // A Region that only republishes itself keeps the earlier `promotedAt`.
   if (!intent || !isReconcile(intent.owner) || promotedAt !== intent.calledAt || separated) return undefined;
-  // A Region that was upgraded, or has lost its memory, must not report an old move.
+  // A Region that was upgraded or has lost its stored state must not report an old promotion.
   if (Date.parse(promotedAt) <= Math.max(memory?.adoptionNotedAt ?? 0, observation.readAt - hourMs)) return undefined;
   return { epoch: intent.epoch, promotedAt, cooldownSeconds: observation.datastore.policy.cooldown };
 };
 
-/** The edits that a pass has found in this Region's parameters, whether or not it could repair them. */
+/** Returns the edits that a pass found in this Region's parameters, whether or not it could repair them. */
 export const editedParameters = ({ observation, copies, memory }: Planned): readonly Problem[] => {
   const { here, name, datastore, published } = observation;
   const endpoint = endpointEdit(name, published.get(here), (own) => isSuspect(observation, own));
@@ -35,8 +38,9 @@ export const editedParameters = ({ observation, copies, memory }: Planned): read
 };
 
 /**
- * For a pass that has repaired the DNS record. We change the record and its epoch in one batch, so a wrong record beside
- * the right epoch is somebody else's work. A tool that keeps changing it keeps clients from writing, and that wakes people.
+ * Reports a DNS record that the pass has repaired. The orchestrator changes the DNS record and its epoch in one batch,
+ * so a wrong record with the correct epoch is an external change. A tool that keeps changing it prevents clients from
+ * writing, so a repeat opens an incident.
  */
 export const movedRecord = ({ action, observation, assessed, memory }: Planned): readonly Problem[] => {
   const record = assessed.evidence.dns?.record;

@@ -8,11 +8,11 @@ import type { Observation } from '../state/observation.ts';
 import { highestPublished } from '../state/published-parameter.ts';
 import type { Causes } from './pass.ts';
 
-/** The Regions that answer this primary, but lead their clients elsewhere, with their parameters. */
+/** Returns the Regions that respond to this primary but point their clients elsewhere, with their parameters. */
 export const regionsNotFollowing = (observation: Observation): ReadonlyMap<Region, PublishedEndpoint> => {
   const { here, published, groups, ahead } = observation;
   const parameter = highestPublished(observation);
-  // No Region may copy a parameter before the API confirms it. That Region pages `Unconfirmed` itself.
+  // A Region must not copy a parameter until the API confirms it, and pages `Unconfirmed` itself in the meantime.
   if (parameter?.primaryRegion !== here || ahead) return new Map();
   return new Map(
     [...published].flatMap(([region, result]) => {
@@ -23,7 +23,10 @@ export const regionsNotFollowing = (observation: Observation): ReadonlyMap<Regio
   );
 };
 
-/** Another Region's `Reconcile` does not run, or may not act. If that Region has named the cause, its advice applies. */
+/**
+ * Detects that another Region's `Reconcile` is not running or is not allowed to act. If that Region has reported the
+ * cause, the page uses the advice for that cause.
+ */
 export const notFollowing = (
   observation: Observation,
   obstacles: Causes['obstacles'] = new Map(),

@@ -26,25 +26,28 @@ import { successorToPage } from './replaced.ts';
 import { isFreshStart } from './retrigger.ts';
 import { runRequest } from './unsettled.ts';
 
-/** After the persistence, runs have this long to page first: for the Region that takes over, and for the others. */
+/** How long after the persistence period runs have to page first: in the Region that takes over, and in the others. */
 export const preferredRegionPagesMs = 2 * minuteMs;
 export const otherRegionPagesMs = 4 * minuteMs;
 
-/** While runs here hold, only those of another Region could page first. */
+/** While runs in this Region are held, only a run in another Region could page first. */
 const heldPagesMs = 45_000;
 
-/** How long an outage lasts before `Reconcile` pages it. */
+/** How long an outage must last before `Reconcile` pages it. */
 export const pagesAfterMs = (observation: Observation, evidence: Evidence): number =>
   observation.datastore.policy.persistence * 1000 +
   (isFirst(observation, evidence) ? preferredRegionPagesMs : otherRegionPagesMs);
 
-/** A preferred Region that is lost or unable gets no time to page first. */
+/**
+ * Whether this Region is first in line to take over. A preferred Region that is lost or unable to take over is not
+ * given time to page first.
+ */
 export const isFirst = (observation: Observation, evidence: Evidence): boolean => {
   const { here, preferred, preferredUnable } = { ...evidence, ...unable(observation, evidence) };
   return [here, undefined].includes(preferred) || preferredUnable !== undefined;
 };
 
-/** The page about an outage that lasts, or why this pass sends none. */
+/** Returns the page for an ongoing outage, or the reason that this pass does not send one. */
 export const whileDown = (
   applied: Applied,
   { outage, now, fewerWakes, approveInConsole }: OutageNow,
@@ -57,19 +60,20 @@ export const whileDown = (
   const isOwn = shouldTakeOver(applied, since);
   const isPrimary =
     assessed.evidence.roles.here === 'PRIMARY' && highestPublished(observation)?.primaryRegion === observation.here;
-  // No run pages the outage of a primary, or of a separated Region, while no other Region answers.
+  // While no other Region responds, no run pages the outage of a primary or a separated Region.
   const isLast = (standsAlone(observation) || isPrimary) && isAlone(observation);
   const heldMs = policy.persistence * 1000 + (worse !== undefined || isOwn || isLast ? 0 : heldPagesMs);
-  // Either people move a live primary, or another Region already shows that it takes over.
+  // Either an operator is moving a healthy primary, or another Region is already visibly taking over.
   const isMoving =
     assessed.situation.name === 'moving' && (doAllAnswer(observation) || assessed.evidence.roles.disagree.length > 0);
-  // A run that would ask or promote pages that itself, so it gets more time. So does a change that is under way.
+  // A run that would request approval or promote sends its own page, so it gets more time, as does a change in
+  // progress.
   const isHeld = decision.action === 'hold' && (!isMoving || worse !== undefined);
-  // Every pass may fall into another short gap, while `Probe` sees the primary return between them.
+  // Each pass may coincide with a different short gap, while `Probe` sees the primary recover in between.
   const unbrokenMs = now - Math.max(since, returnedAt(observation.probe?.gaps));
   if (unbrokenMs < (isHeld ? heldMs : pagesAfterMs(observation, assessed.evidence))) return 'NotLasting';
   if (isAnotherTakingOver(applied, { outage, now })) return 'ChangeUnderWay';
-  // A run that has just been started pages people itself, or starts another pass when it holds.
+  // A run that has just started sends its own page, or starts another pass if it is held.
   const isStarted = isOwn ? retrigger.lastAttemptAt !== memory?.lastAttemptAt : isFreshStart(memory, retrigger);
   if (hasPublished) return 'Publishing';
   if (isStarted) return 'RunWillPage';
@@ -78,8 +82,8 @@ export const whileDown = (
     ofGameDay(applied, { outage, now, fewerWakes }) ?? pageOf(applied, { outage, decision, now, approveInConsole });
   if (typeof due === 'string') return due;
   if (worse !== undefined || (due.page.wakes !== false && isWakeOwed(outage, now))) return { ...due, wakesAgain: true };
-  // The page of a failed run already says what to do. That page still applies while a change is under way, if nothing
-  // new speaks against another run, or if this Region cannot see its role.
+  // The failed run's page already says what to do. It still applies while a change is in progress, if nothing new
+  // blocks another run, or if this Region cannot determine its role.
   const isAsBefore =
     assessed.situation.name === 'moving' || decision.action !== 'hold' || assessed.evidence.roles.here === 'unknown';
   if (due.page.kind === 'held' && isAsBefore && wasFailurePaged(outage, now)) return 'FailurePaged';
@@ -88,14 +92,20 @@ export const whileDown = (
   return isQuiet ? { ...due, page: { ...due.page, wakes: false } } : due;
 };
 
-/** Whether only a decline holds the failover. Its incident is still open, and the next request wakes people. */
+/**
+ * Whether only a declined request is blocking the failover. Its incident is still open, and the next request alerts
+ * again.
+ */
 const awaitsNextRequest = (
   { incident: { approval } }: Observation,
   { decision, outage }: { decision: Decision; outage: Outage },
 ): boolean =>
   decision.action === 'ask' && (approval?.declinedAt ?? '') >= outage.since && openIncidents(outage).length > 0;
 
-/** Whether a change has just begun in the outage, while another Region is first to take over. That one pages it. */
+/**
+ * Whether a change has just begun during the outage while another Region is first in line to take over. That Region
+ * sends the page.
+ */
 const isAnotherTakingOver = (
   { observation, assessed: { evidence } }: Applied,
   { outage, now }: { outage: Outage; now: number },
@@ -104,9 +114,12 @@ const isAnotherTakingOver = (
   return !isFirst(observation, evidence) && since > Date.parse(outage.since) && now - since < otherRegionPagesMs;
 };
 
-/** Whether this secondary should take over: the primary seems lost, and nobody else has since the outage began. */
+/**
+ * Whether this secondary should take over: the primary appears lost, and no other Region has taken over since the
+ * outage began.
+ */
 const shouldTakeOver = ({ observation, assessed: { evidence, situation } }: Applied, since: number): boolean => {
-  // A Region without a cache, or without Probe, has no failed checks.
+  // A Region without a cache or without `Probe` has no failed checks.
   const { roles, badSince = since, lastPromotedAt = 0 } = evidence;
   const isDark = observation.groups.get(roles.primary ?? observation.here)?.outcome === 'dark';
   const isLost = situation.availability.state === 'unserved' || isDark;
@@ -115,8 +128,8 @@ const shouldTakeOver = ({ observation, assessed: { evidence, situation } }: Appl
 };
 
 /**
- * The page of a primary whose writes a game day pauses. The Region that holds the game day wakes people. If the outage
- * outlasts the pause, a wake is owed here too.
+ * Returns the page for a primary whose writes are paused by a game day. The Region that runs the game day opens the
+ * incident. If the outage outlasts the pause, this Region opens one too.
  */
 const ofGameDay = (applied: Applied, { outage, now, fewerWakes }: OutageNow): DuePage | undefined => {
   const { gameDayPause: pause } = applied.causes;
@@ -127,7 +140,10 @@ const ofGameDay = (applied: Applied, { outage, now, fewerWakes }: OutageNow): Du
   return { topic: 'held:GameDay', page: fewerWakes ? { ...page, wakes: false } : page };
 };
 
-/** What people must know now: the open question, the primary that is not published, or what holds a run here. */
+/**
+ * Builds the page for the current state: an open approval request, an unpublished primary, or the guards that block a
+ * run in this Region.
+ */
 const pageOf = (
   applied: Applied,
   { outage, decision, now, approveInConsole }: OutageNow & { decision: Decision },
@@ -136,7 +152,7 @@ const pageOf = (
   const { evidence, situation } = applied.assessed;
   const { name: datastore, here: region, incident } = observation;
   const facts = { datastore, region, outage: outage.since, availability: situation.availability };
-  // A run that was stopped could not withdraw its question.
+  // A run that was stopped could not withdraw its approval request.
   const question = applied.owner === 'dead' ? undefined : pendingQuestion(incident, now);
   if (question) {
     const expiresAt = deadlineOf(question, incident.gameDayPause, now);
@@ -146,11 +162,11 @@ const pageOf = (
     };
   }
   const { approval, claim } = incident;
-  // The question has just expired. Its run is about to end, and the next one asks again.
+  // The approval request has just expired. Its run is about to end, and the next run will request approval again.
   if (decision.action === 'ask' && applied.isClaimed && approval && approval.owner === claim?.owner)
     return 'RunWillPage';
   const { primary } = evidence.roles;
-  // This pass publishes the primary, or reports a difference that says why it does not.
+  // This pass either publishes the primary or reports a difference that explains why it cannot.
   if (situation.name === 'unpublished' && primary === region) return 'Publishing';
   const detail = primary && primary !== region ? whyUnpublished(applied, primary) : undefined;
   if (primary && detail) {
@@ -168,7 +184,7 @@ const pageOf = (
   return { topic: `held:${decision.objections.map(({ guard }) => guard).join(',')}`, page };
 };
 
-/** Whether the page about a difference says all that a page about the outage would say. */
+/** Whether a difference page already covers everything that an outage page would report. */
 const isCoveredByDifference = ({ problems, assessed, memory }: Applied, since: number): boolean =>
   problems.some((problem) => {
     if (isKnownFromBefore(memory, nameOf(problem), since)) return false;
@@ -176,16 +192,18 @@ const isCoveredByDifference = ({ problems, assessed, memory }: Applied, since: n
     return isCause || problem.reason === 'NotAMember' || problem.reason === 'OutageIgnored';
   });
 
-/** Says that another Region is the primary and is not published. Undefined if a run there is not the remedy. */
+/**
+ * Explains that another Region is the primary but is not published. Undefined if a run in that Region would not fix it.
+ */
 const whyUnpublished = ({ observation, assessed }: Applied, primary: Region): string | undefined => {
-  // Nobody can start a run in a dark Region.
+  // A run cannot be started in an unreachable Region.
   if (observation.groups.get(primary)?.outcome === 'dark') return undefined;
   if (assessed.situation.name === 'unpublished') return assessed.situation.detail;
   return assessed.evidence.separated ? undefined : agreedElsewhere(observation, primary);
 };
 
-/** A page needs no witness: it is enough that the preferred Region does not answer here. */
+/** Paging does not require a witness. It is enough that the preferred Region does not respond to this Region. */
 const unable = ({ groups }: Observation, { preferred }: Evidence): Pick<Evidence, 'preferredUnable'> =>
   preferred !== undefined && groups.get(preferred)?.outcome === 'dark'
-    ? { preferredUnable: 'it does not answer here' }
+    ? { preferredUnable: 'it is not responding to this Region' }
     : {};

@@ -17,10 +17,10 @@ import { highestPublished } from '../state/published-parameter.ts';
 import { doAllAnswer } from '../state/roles.ts';
 import type { Applied, DuePage } from './pass.ts';
 
-/** How long clients must have been served before the end is paged. The next check may fail again. */
+/** How long clients must have been able to write before the end is paged, because the next check may fail again. */
 export const lastingMs = 30_000;
 
-/** The page about the end of an outage, and later the page about the return of the replaced Region. */
+/** Returns the end-of-outage page and, later, the page for the replaced Region's return. */
 export const onceServed = (
   applied: Applied,
   { outage, until, now }: { outage: Outage; until: string; now: number },
@@ -31,14 +31,15 @@ export const onceServed = (
   const { name: datastore, here: region } = observation;
   const { name: situation, availability } = assessed.situation;
   if (now - Date.parse(until) < lastingMs) return 'NotLasting';
-  // After a separation, the published Region may not answer here.
+  // After a separation, the published Region may be unreachable from this Region.
   if (availability.state === 'unserved') return 'NotAllServed';
   if (problems.some((each) => comesFirst(each) && !lastPagedAt(applied.memory, nameOf(each))))
     return 'ProblemComesFirst';
   const remaining = remainingIn(applied);
-  // A difference that keeps this Region's own parameter from being corrected may last for long. People know of it.
+  // A difference that prevents this Region's parameter from being corrected may last a long time, and has already been
+  // paged.
   if (availability.misled?.some((each) => each !== region || remaining.length === 0)) return 'NotAllServed';
-  // The promotion that a failed run called for may still take effect, and clients cannot write then.
+  // A promotion that a failed run requested may still take effect, and clients would then be unable to write.
   const failure = errorThatOpenedOutage(outage);
   const isSettled = action.kind === 'settled' && problems.every(isDaily) && situation !== 'moving';
   if (failure !== undefined && !isSettled) return 'ChangeUnderWay';
@@ -59,16 +60,19 @@ export const onceServed = (
   };
 };
 
-/** No all-clear comes just before the page that writes are at risk, or that the DNS record does not follow. */
+/** Never send an all-clear just before a page that reports writes at risk or a DNS record that was not updated. */
 const comesFirst = (problem: Problem): boolean => {
   const { afterLoss, explains } = rowOf(problem);
   return afterLoss !== undefined || (explains === 'record' && !problem.isMuted);
 };
 
-/** After the start of a change, the DNS record has this long to follow. */
+/** The time allowed for the DNS record to be updated after a change begins. */
 const catchUpMs = 5 * minuteMs;
 
-/** Whether the primary is being moved, and DNS is about to follow. Good news waits, or it would advise on DNS. */
+/**
+ * Whether the primary is moving and DNS is about to catch up. Resolution pages wait for that, because they would
+ * otherwise give unnecessary DNS advice.
+ */
 export const isDnsCatchingUp = ({ observation, problems, assessed: { evidence, situation } }: Applied): boolean =>
   !problems.some((problem) => rowOf(problem).explains === 'record') &&
   areAnyStranded(situation.availability.dns) &&
@@ -76,7 +80,10 @@ export const isDnsCatchingUp = ({ observation, problems, assessed: { evidence, s
   evidence.change !== undefined &&
   observation.readAt - evidence.change.since < catchUpMs;
 
-/** What shows that this Region's cache has lost its keys since its promotion. A count that was not read shows nothing. */
+/**
+ * Returns the evidence that this Region's cache has lost its keys since its promotion. A key count that could not be
+ * read is not evidence.
+ */
 export const emptiedSince = ({ touch, readAt: now }: Observation, { calledAt }: Intent): string | undefined => {
   const shards = localShards(touch);
   const isCounted = shards.length > 0 && shards.every(({ keys }) => keys !== undefined);
@@ -86,22 +93,23 @@ export const emptiedSince = ({ touch, readAt: now }: Observation, { calledAt }: 
 const dueFollowsPage = ({ observation, assessed }: Applied, { replaced, since, told }: Outage): DuePage | Silence => {
   if (replaced === undefined || told.at(-1)?.topic !== 'over') return 'AlreadyPaged';
   if (!valueIfAnswered(observation.demotions?.get(replaced))?.isDone) return 'NotDemotedYet';
-  // A page that is older than this outage was kept, because the Region had been replaced in an earlier one.
+  // A page older than this outage is kept only if the Region was replaced in an earlier outage.
   const outage = told.some(({ at }) => at < since) ? undefined : since;
   const { name: datastore, here: region } = observation;
   const { availability } = assessed.situation;
   return { topic: 'follows', page: followsPage({ datastore, region, outage, availability, old: replaced }) };
 };
 
-/** The paged problems that people still have to resolve. Another difference may hide a separation. */
+/** Lists the paged problems that an operator still has to resolve. Another difference may hide a separation. */
 const remainingIn = ({ problems, assessed, memory }: Applied): readonly string[] => {
   const paged = problems.filter((problem) => delayOf(problem) === 0 || lastPagedAt(memory, nameOf(problem)));
   return [...new Set([...(assessed.evidence.separated === undefined ? [] : ['Separated']), ...paged.map(nameOf)])];
 };
 
 /**
- * What lost its keys in the outage. The other Regions copy that, so each of them sees it. Clients may have
- * written new keys meanwhile, so the number of keys proves nothing. What may be a flush is left to the primary's page.
+ * Returns the part of the cache that lost its keys during the outage. The loss replicates, so every Region detects it.
+ * Clients may have written new keys since, so the key count proves nothing. A possible flush is left to the primary
+ * Region's page.
  */
 const emptiedDuring = (
   { touch, probe, readAt }: Observation,
@@ -117,8 +125,8 @@ const emptiedDuring = (
 };
 
 /**
- * The Region that was promoted during the outage, if nobody paged that. The parameter names that
- * Region, while the journal may have lost the promotion.
+ * Returns the Region that was promoted during the outage, if that was never paged. It is read from the parameter,
+ * because the journal may have lost the promotion.
  */
 const movedDuring = (observation: Observation, { since, told }: Outage): { to: Region; at: string } | undefined => {
   const { primaryRegion: to, promotedAt: at } = highestPublished(observation) ?? {};
@@ -126,9 +134,9 @@ const movedDuring = (observation: Observation, { since, told }: Outage): { to: R
   return told.some((page) => page.topic === 'over' && page.at >= at) ? undefined : { to, at };
 };
 
-/** The promotion that ended the outage, if its run failed afterwards and nobody paged it. */
+/** Returns the promotion that ended the outage, if its run failed afterwards and it was never paged. */
 const failoverIn = ({ intent }: Incident, { since, told, replaced }: Outage): Intent | undefined => {
-  // `replaced` is noted together with the page. So people know about this promotion.
+  // `replaced` is recorded together with the page, so this promotion has already been reported.
   if (replaced !== undefined && replaced === intent?.from) return undefined;
   const { kind, calledAt = '', publishedAt, separateCalledAt } = intent ?? {};
   const isOfOutage = kind === 'promote' && publishedAt !== undefined && !separateCalledAt && calledAt >= since;

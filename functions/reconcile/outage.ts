@@ -10,10 +10,10 @@ import { otherRegionPagesMs, whileDown } from './outage-ongoing.ts';
 import { onceServed } from './outage-over.ts';
 import type { Applied, DuePage, Observed, OutageNow, Planned } from './pass.ts';
 
-/** For this long, the page about the end of an outage also covers the differences that the outage caused. */
+/** For this long, the end-of-outage page also covers the differences that the outage caused. */
 const endCoversMs = 15 * minuteMs;
 
-/** The journal's outage after this pass. Undefined if there is none to keep. */
+/** Returns the outage record after this pass, or undefined if there is nothing to keep. */
 export const nextOutage = (observed: Planned, now: number): Outage | undefined => {
   if (isBeforeFirstPublication(observed)) return undefined;
   const { observation, assessed, memory } = observed;
@@ -21,10 +21,10 @@ export const nextOutage = (observed: Planned, now: number): Outage | undefined =
   const { here, incident } = observation;
   const { state } = situation.availability;
   const isDark = observation.groups.get(highestPublished(observation)?.primaryRegion ?? here)?.outcome === 'dark';
-  // A separated Region watches its own cluster, and the others watch that Region.
+  // A separated Region monitors its own cluster, and the other Regions only monitor that Region.
   const isWatchedThere = situation.name === 'separated' && evidence.separated !== here && !isDark;
   const isServed = state === 'served' || isWatchedThere;
-  // The role counts too: a primary whose parameter names another Region is about to publish itself again.
+  // The role matters too, because a primary whose parameter points to another Region is about to republish itself.
   const isReplaced =
     (publishedHere(observation)?.primaryRegion ?? here) !== here && evidence.roles.here === 'SECONDARY';
   const before = incident.outage && noteDifference(incident.outage, memory?.standing);
@@ -35,8 +35,8 @@ export const nextOutage = (observed: Planned, now: number): Outage | undefined =
 };
 
 /**
- * Whether this Region has never published, and nothing is known to be wrong. Its parameter has no clients yet, and
- * `Probe` may never have run. So it is no outage that nothing shows clients to be served.
+ * Whether this Region has never published and has no known problem. Its parameter has no clients yet and `Probe` may
+ * never have run, so a lack of evidence that clients can write is not an outage.
  */
 const isBeforeFirstPublication = ({ action, observation, assessed: { evidence, situation } }: Planned): boolean => {
   const { epoch, outage } = observation.incident;
@@ -46,14 +46,15 @@ const isBeforeFirstPublication = ({ action, observation, assessed: { evidence, s
   );
 };
 
-/** A switchover holds writes back before ElastiCache is called, and a pass sees the change up to a minute later. */
+/** A switchover pauses writes before it calls ElastiCache, and a pass detects the change up to a minute later. */
 const fenceMs = 1.5 * minuteMs;
-/** For how long clients may wait for a change, before a Region that does not know its purpose notes an outage. */
+/** How long clients may wait for a change before a Region that does not know its purpose records an outage. */
 const moveMs = 3 * minuteMs;
 
 /**
- * Since when the primary is being moved on purpose. Only the journal of the new primary's Region knows that. The other
- * Regions see a change that has just begun while every Region answers. `isOverdue`: it takes longer than a move.
+ * Returns when a planned cutover of the primary began. Only the new primary Region's journal has a record of it. The
+ * other Regions infer it from a change that has just begun while every Region responds. `isOverdue` means that it is
+ * taking longer than a cutover should.
  */
 const plannedMove = (observed: Observed, now: number): { since: number; isOverdue: boolean } | undefined => {
   const { observation, assessed } = observed;
@@ -65,24 +66,24 @@ const plannedMove = (observed: Observed, now: number): { since: number; isOverdu
   return { since, isOverdue: now - since > moveMs };
 };
 
-/** The page about the outage that this pass should send, or why it sends none. */
+/** Returns the outage page that this pass should send, or the reason that it does not send one. */
 export const dueOutagePage = (applied: Applied, at: OutageNow): DuePage | Silence => {
   if (runWillPage(applied, at.now)) return 'RunWillPage';
   const until = at.outage.servedSince;
   return until === undefined ? whileDown(applied, at) : onceServed(applied, { ...at, until });
 };
 
-/** When the end of an outage was paged, if that page still covers its differences. */
+/** Returns when the end of an outage was paged, if that page still covers the outage's differences. */
 export const recentEndPagedAt = ({ incident: { outage }, readAt }: Observation): string | undefined => {
   const last = outage && wasEndPaged(outage) ? outage.told.at(-1) : undefined;
   return last && readAt - Date.parse(last.at) < endCoversMs ? last.at : undefined;
 };
 
-/** A run at work pages people itself, unless it is silent for longer than its promotion may take. */
+/** A run in progress sends its own pages, unless it has been inactive for longer than its promotion may take. */
 const runWillPage = ({ observation: { incident, datastore }, isClaimed }: Observed, now: number): boolean => {
   const { claim, intent, outage } = incident;
   if (!claim || !isClaimed || claim.yielding) return false;
-  // If a run waited for people, its work begins with its call.
+  // If a run waited for approval, its work begins with its promotion call.
   const calledAt = intent?.owner === claim.owner ? intent.calledAt : claim.since;
   const lastSign = Math.max(...[claim.since, calledAt, outage?.told.at(-1)?.at ?? claim.since].map(Date.parse));
   return now - lastSign < datastore.policy.promotion * 1000 + otherRegionPagesMs;

@@ -12,91 +12,94 @@ import type { PlanInput, ReconcileAction } from './action.ts';
 
 export type ReconcilePorts = Omit<Ports, 'bus' | 'queue' | 'rehearsal' | 'separation'>;
 
-/** The work of one invocation of `Reconcile` on one datastore. */
+/** One `Reconcile` invocation's work on one datastore. */
 export interface Pass {
   readonly settings: Settings;
   readonly name: string;
   readonly datastore: Datastore;
-  /** Unique per invocation. The owner of the claim is named after it. */
+  /** Unique per invocation. The lock owner's name is derived from it. */
   readonly requestId: string;
-  /** This pass was started by one that had waited for a promotion, and does not wait itself. */
+  /** This pass was started by a pass that waited for a promotion, so it does not wait itself. */
   readonly follows?: boolean | undefined;
-  /** Set if the passes before this one failed. */
+  /** Set if the previous passes failed. */
   readonly failing?: Failing | undefined;
 }
 
-/** What a pass knows once it has observed. */
+/** The state of a pass after observing. */
 export interface Observed extends PlanInput {
-  /** What the journal holds. `memory` is the same, plus the failure that only the warm function remembers. */
+  /** The state in the journal. `memory` is the same, plus any failure that only the warm function remembers. */
   readonly stored: ReconcileMemory | undefined;
-  /** A run that may be alive holds the claim. */
+  /** A run that may still be active holds the lock. */
   readonly isClaimed: boolean;
   readonly readiness: Readiness;
   readonly copies: Copies;
-  /** What this pass found against this Region, and against the preferred one. */
+  /** What prevents this Region and the preferred Region from taking over, as found by this pass. */
   readonly inabilities: readonly Inability[];
 }
 
-/** What a pass knows once it has planned. */
+/** The state of a pass after planning. */
 export interface Planned extends Observed {
   readonly action: ReconcileAction;
 }
 
-/** What a pass knows once it has applied its action. */
+/** The state of a pass after applying its action. */
 export interface Applied extends Planned {
-  /** The pass published this Region as the primary, so what it observed of the outage is stale. */
+  /** The pass published this Region as the primary, so its observation of the outage is stale. */
   readonly hasPublished: boolean;
-  /** All that is wrong, the most urgent first. */
+  /** Every problem found, most urgent first. */
   readonly problems: readonly Problem[];
   readonly retrigger: Retrigger;
   readonly releases?: Releases;
   readonly causes: Causes;
 }
 
-/** What only other Regions know of the troubles that this primary sees. */
+/** The causes of this primary's problems that only other Regions can report. */
 export interface Causes {
-  /** The pause of a game day, as the Region that holds it has noted it. */
+  /** A game day's pause, as recorded by the Region that runs the game day. */
   readonly gameDayPause: GameDayPause | undefined;
-  /** The problems of each Region that does not follow this one. */
+  /** The problems in each Region that does not follow this Region. */
   readonly obstacles: ReadonlyMap<Region, readonly Obstacle[]>;
 }
 
-/** What a pass knows once it has paged all but its differences. */
+/** The state of a pass after paging everything except its differences. */
 export type Paged = Applied & Pick<ReconcileMemory, 'emptiedNotedAt' | 'adoptionNotedAt'>;
 
 /** When the outage began, and the runs that were started for it. */
 export type Retrigger = Pick<ReconcileMemory, 'downSince' | 'attempts' | 'lastAttemptAt' | 'prospect'>;
 
-/** What would hinder the next failover, and when that was last checked. */
+/** The problems that would hinder the next failover, and when they were last checked. */
 export interface Readiness {
-  /** The TTL of the DNS record is too long for a failover, even if the record leads where it should. */
+  /** The DNS record's TTL is too long for a failover, even if the record points to the correct host. */
   readonly isTtlTooLong: boolean;
   readonly obstacles: readonly Obstacle[];
   readonly checkedAt: string | undefined;
 }
 
-/** The journal's outage in this pass. */
+/** The outage record in this pass. */
 export interface OutageNow extends Pick<Config, 'fewerWakes' | 'approveInConsole'> {
   readonly outage: Outage;
   readonly now: number;
 }
 
-/** A page about an outage that people need now. */
+/** An outage page that is due now. */
 export interface DuePage {
   readonly topic: Topic;
   readonly page: Page;
   readonly replaced?: Region;
-  /** The outage has become worse since its last page. */
+  /** The outage has escalated since its last page. */
   readonly wakesAgain?: boolean;
 }
 
-/** What a warm function remembers of passes that failed. The journal cannot hold it, because it may be what fails. */
+/**
+ * The failed passes that a warm function remembers. They cannot be stored in the journal, because the journal may be
+ * what is failing.
+ */
 export interface Failing {
   readonly reason: string;
   readonly detail: string;
   readonly since: number;
   readonly lastAt: number;
-  /** How many passes have failed in a row. */
+  /** The number of consecutive failed passes. */
   readonly passes: number;
   readonly pagedAt?: number;
 }

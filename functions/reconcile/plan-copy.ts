@@ -17,20 +17,20 @@ import { hold, holdForWrites } from './action.ts';
 import { outranksEpochs } from './plan-primary.ts';
 
 /**
- * The action if another Region's parameter is newer than this Region's. It is copied if the API of the Region that it
- * names confirms it, even if this Region's own view differs. Undefined if there is nothing to copy.
+ * Plans the action if another Region's parameter is newer than the local one. The parameter is copied if the API in the
+ * Region that it points to confirms it, even if the local API disagrees. Returns undefined if there is nothing to copy.
  */
 export const planCopy = (input: PlanInput): ReconcileAction | undefined => {
   const { observation } = input;
   const { here, groups, published } = observation;
   const [parameter, mine] = [highestPublished(observation), publishedHere(observation)];
   if (mine && sameEpoch(parameter?.epoch, mine.epoch)) return editedCopy(observation, mine);
-  // A parameter that was replaced meanwhile is ignored, even if its Region still sees itself as the primary.
+  // A parameter that has since been superseded is ignored, even if its Region still considers itself the primary.
   if (!parameter || isReplaced(observation, parameter)) return undefined;
   const { primaryRegion: named } = parameter;
   const isPrimary = primaryIn(groups.get(here)) === here;
   const isGarbledPrimary = isPrimary && isGarbled(published.get(here));
-  // This Region's own intent is newer than any copy of what it published before.
+  // This Region's intent is newer than any copy of what it published before.
   if (isGarbledPrimary && ownIntent(observation)) return undefined;
   const confirmed = isConfirmed(observation, parameter);
   const original = valueIfAnswered(published.get(named));
@@ -38,25 +38,26 @@ export const planCopy = (input: PlanInput): ReconcileAction | undefined => {
   if (confirmed && named === here) return restoreOwn(observation, parameter);
   if (isGarbledPrimary) return undefined;
   if (outranksEpochs(input)) return { kind: 'adopt' };
-  // That Region may be ahead of its API. And the views prove nothing about a cluster that has left the Global Datastore.
+  // That Region may have published ahead of its API. Also, the reported roles prove nothing about a cluster that has
+  // left the Global Datastore.
   const isChanging = valueIfAnswered(groups.get(named))?.status === 'modifying';
   if (!isChanging && !parameter.separated && isPrimary && primaryIn(groups.get(named)) === here) {
-    const detail = `${here} is PRIMARY, but ${named} is published at a higher epoch`;
+    const detail = `${here} is PRIMARY, but ${named} is published with a higher epoch`;
     return hold('PrimaryUnpublished', detail, { region: here, override: [] });
   }
-  const unconfirmed = `its own API does not confirm it${isChanging ? ' yet: the Global Datastore is modifying' : ''}`;
-  const why = confirmed ? 'is not seen to publish that itself' : unconfirmed;
-  return hold('Unconfirmed', `${named} is published at a higher epoch, and ${why}`);
+  const unconfirmed = `its own API does not confirm it${isChanging ? ' yet, because the Global Datastore is modifying' : ''}`;
+  const why = confirmed ? 'its own parameter does not confirm it' : unconfirmed;
+  return hold('Unconfirmed', `${named} is published with a higher epoch, but ${why}`);
 };
 
-/** Restores this Region's lost parameter from another Region's copy, unless somebody edited that copy. */
+/** Restores this Region's lost parameter from another Region's copy, unless that copy was edited. */
 const restoreOwn = (observation: Observation, parameter: PublishedEndpoint): ReconcileAction | undefined => {
   const member = valueIfAnswered(observation.member);
   if (member && !namesEndpointsOf(parameter, member, observation.datastore.access.tls)) return undefined;
   return takesWrites(observation) ? { kind: 'copy', parameter } : holdForWrites(observation);
 };
 
-/** Replaces a copy that somebody edited: it differs from the original of the same epoch. */
+/** Replaces an edited copy, which is one that differs from the original with the same epoch. */
 const editedCopy = (observation: Observation, mine: PublishedEndpoint): ReconcileAction | undefined => {
   const original = valueIfAnswered(observation.published.get(mine.primaryRegion));
   if (!original || !sameEpoch(original.epoch, mine.epoch) || samePublished(original, mine)) return undefined;

@@ -12,8 +12,8 @@ import { standsAlone } from '../state/roles.ts';
 import { hold, holdForWrites, type PlanInput, type ReconcileAction } from './action.ts';
 
 /**
- * The action instead of `planned`, if an edit leads clients elsewhere. They keep the highest epoch that they have seen, so
- * the Region that they should use publishes itself under a new one, and the others wait for that.
+ * Returns the action that replaces `planned` if an edit points clients elsewhere. Clients keep the highest epoch that
+ * they have seen, so the correct Region republishes itself with a new epoch, and the others wait for it.
  */
 export const planEdits = (input: PlanInput, planned: ReconcileAction): ReconcileAction | undefined => {
   const { observation, assessed } = input;
@@ -23,7 +23,7 @@ export const planEdits = (input: PlanInput, planned: ReconcileAction): Reconcile
     return own && compareEpochs(own.epoch, planned.parameter.epoch) > 0 ? awaitPrimary(own, here) : undefined;
   const highest = highestOf([...published.keys()].map((region) => editIn(observation, region)));
   const last = lastPublishedEpoch(observation);
-  // Another Region replaces its own copy, unless that has a higher epoch.
+  // Another Region repairs its own copy, unless that copy has a higher epoch.
   const isDue = own !== undefined || (highest && last && compareEpochs(highest.epoch, last) > 0);
   if (!isDue || !(standsAlone(observation) ? wasPublishedLast(observation) : publishesHere(planned, here)))
     return undefined;
@@ -38,7 +38,10 @@ export const planEdits = (input: PlanInput, planned: ReconcileAction): Reconcile
     : holdForWrites(observation);
 };
 
-/** A separated Region knows its own endpoints, so it refutes those of a value that only keeps the separation. */
+/**
+ * A separated Region knows its own endpoints, so it can refute a value that keeps the separation but changes the
+ * endpoints.
+ */
 const editIn = (observation: Observation, region: string): PublishedEndpoint | undefined => {
   const result = observation.published.get(region);
   const value = valueIfAnswered(result);
@@ -47,10 +50,7 @@ const editIn = (observation: Observation, region: string): PublishedEndpoint | u
 };
 
 const awaitPrimary = ({ epoch }: PublishedEndpoint, here: string): ReconcileAction =>
-  hold(
-    'Unconfirmed',
-    `the parameter in ${here} has the epoch ${formatEpoch(epoch)}, which the primary has not published`,
-  );
+  hold('Unconfirmed', `the parameter in ${here} has epoch ${formatEpoch(epoch)}, which the primary has not published`);
 
 const lastPublishedEpoch = (observation: Observation): Epoch | undefined =>
   highestEpoch([
@@ -59,18 +59,18 @@ const lastPublishedEpoch = (observation: Observation): Epoch | undefined =>
     highestCredible(observation)?.epoch,
   ]);
 
-/** The repair of an edit must not move clients to a cluster that has only left its Global Datastore. */
+/** Repairing an edit must not move clients to a cluster that has merely left its Global Datastore. */
 const wasPublishedLast = (observation: Observation): boolean => {
   const own = observation.published.get(observation.here);
   const isRead = own?.outcome === 'answered' || isGarbled(own);
   return isRead && lastPublishedEpoch(observation)?.region === observation.here;
 };
 
-/** Whether the plan takes this Region for the primary, and would keep an epoch that it has already. */
+/** Whether the plan treats this Region as the primary and would keep its existing epoch. */
 const publishesHere = (planned: ReconcileAction, here: string): boolean =>
   planned.kind === 'finish' || ('parameter' in planned && planned.parameter?.primaryRegion === here);
 
-/** What the edit has replaced. A repair is no promotion, so it starts no cooldown. */
+/** Reconstructs the value that the edit replaced. A repair is not a promotion, so it does not start a cooldown. */
 const previousOf = (observation: Observation, own: PublishedEndpoint | undefined): Previous => {
   const { here, incident } = observation;
   const intact = highestCredible(observation);

@@ -11,8 +11,8 @@ import { hold, holdForWrites } from './action.ts';
 import { isPublishedRight } from './plan-primary.ts';
 
 /**
- * The action for an intent of this Region that took effect and is not published: its run died or gave up, or the
- * parameter was lost since. Undefined if there is no such intent.
+ * Plans the action for a local intent that took effect but is not published, because its run died or gave up, or the
+ * parameter has since been lost. Returns undefined if there is no such intent.
  */
 export const planFinish = (input: PlanInput): ReconcileAction | undefined => {
   const { observation, intentOwner } = input;
@@ -20,7 +20,8 @@ export const planFinish = (input: PlanInput): ReconcileAction | undefined => {
   const isAlone = standsAlone(observation);
   if (!intent || !(isAlone ? isSeparationOpen(input, intent) : isPromotionOpen(input, intent))) return undefined;
   const { claim } = observation.incident;
-  // Such a run asks about a separation, because its promotion had led to no writes. Writes make the question moot.
+  // Such a run is requesting a separation because its promotion did not restore writes. Once writes work, the request
+  // is obsolete.
   const onlyAsks = !isAlone && claim?.owner === intent.owner && claim.yielding;
   if (!intent.publishedAt && !isRunOver(intentOwner) && !onlyAsks) return hold('RunAtWork', intent.owner);
   if (!takesWrites(observation)) return holdForWrites(observation);
@@ -39,19 +40,23 @@ const isPromotionOpen = (input: PlanInput, intent: Intent): boolean => {
 };
 
 /**
- * Whether a run's unpublished promotion never took effect. If this Region is PRIMARY by now, somebody promoted it
- * later, and the cooldown counts from then.
+ * Whether a run's unpublished promotion never took effect. If this Region is now PRIMARY, it was promoted later, and
+ * the cooldown starts from then.
  */
 const neverTookEffect = ({ observation, intentOwner }: PlanInput, intent: Intent): boolean => {
   const hadEffect = (intent.verifiedAt ?? intent.aheadAt ?? intent.foundEmptyAt) !== undefined;
   const ageMs = observation.readAt - Date.parse(intent.calledAt);
-  // Step Functions forgets a run 90 days after its end. So a great age also proves that the run is over.
+  // Step Functions deletes a run's history 90 days after it ends, so a very old intent also proves that the run has
+  // ended.
   const isOver = isRunOver(intentOwner) || ageMs > maxExecutionMs;
   const hadItsTime = intent.refusedAt !== undefined || ageMs > maxPromotionMs;
   return isPromotion(intent) && !hadEffect && isOver && hadItsTime;
 };
 
-/** A new primary that lost its keys is published only after people had the policy's `approval` time to prevent it. */
+/**
+ * A new primary that lost its keys is published only after the policy's `approval` time, so that an operator can
+ * prevent it.
+ */
 const holdIfEmpty = ({ observation }: PlanInput, intent: Intent): ReconcileAction | undefined => {
   const { here, touch, readAt, datastore } = observation;
   const fault = lostKeys(localShards(touch), { calledAt: intent.calledAt, now: readAt });
@@ -59,5 +64,5 @@ const holdIfEmpty = ({ observation }: PlanInput, intent: Intent): ReconcileActio
   const { foundEmptyAt } = intent;
   if (foundEmptyAt !== undefined && readAt - Date.parse(foundEmptyAt) >= datastore.policy.approval * 1000)
     return undefined;
-  return hold('CameBackEmpty', `${here} was promoted, and its keys are gone: ${fault}`, { region: here, override: [] });
+  return hold('CameBackEmpty', `${here} was promoted but has lost its keys: ${fault}`, { region: here, override: [] });
 };

@@ -13,37 +13,37 @@ import { wasDemoted } from '../state/successor.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
 import { hold, holdForWrites } from './action.ts';
 
-/** The action of a Region that sees itself as the primary, and has no intent to finish. */
+/** Plans the action for a Region that reports itself as the primary and has no intent to finish. */
 export const planPrimary = (input: PlanInput): ReconcileAction => {
   const { observation, assessed, memory } = input;
   const { here } = observation;
   const writes = takesWrites(observation);
-  // After a demotion, clients may hold an epoch that this Region has never read.
+  // After a demotion, clients may have an epoch that this Region has never read.
   if (isPublishedRight(observation) && !wasDemoted(memory, publishedHere(observation)?.epoch)) {
-    // The DNS record follows only endpoints that ElastiCache confirmed, and only while test writes succeed: a stale view
-    // still says PRIMARY after another Region was promoted.
+    // The DNS record is updated only to endpoints that ElastiCache has confirmed, and only while test writes succeed,
+    // because a stale API response can still report PRIMARY after another Region was promoted.
     const parameter = valueIfAnswered(observation.member) && ownOrHighest(observation);
     return dnsDiffers(observation, parameter) && !writes ? holdForWrites(observation) : { kind: 'settled', parameter };
   }
   const disagreement = whyContested(assessed.evidence);
   if (disagreement !== undefined) {
-    const detail = `${here} sees itself as PRIMARY, but ${disagreement}`;
+    const detail = `${here} reports itself as PRIMARY, but ${disagreement}`;
     return hold('RolesUnclear', detail, { region: here, override: ['RolesUnclear'] });
   }
   if (!writes) return holdForWrites(observation);
   if (isFirst(observation)) return { kind: 'first' };
-  // If it has the highest epoch already, it was published by hand, has new endpoints, or was demoted in between.
+  // If it already has the highest epoch, it was published manually, has new endpoints, or was demoted in between.
   if (hasHighestEpoch(observation) || wasPromotedSince(input) || outranksEpochs(input))
     return repeatPublication(observation) ?? { kind: 'adopt' };
   const why = memory?.sawItselfSecondary
-    ? 'but was last seen SECONDARY at another epoch'
-    : 'and was never seen SECONDARY';
+    ? 'but was last observed as SECONDARY at a different epoch'
+    : 'but was never observed as SECONDARY';
   return hold('PrimaryUnpublished', `${here} is PRIMARY, ${why}`, { region: here, override: [] });
 };
 
 /**
- * A parameter that is older than this Region's own last publication is a stale read, or was restored. Nobody has moved
- * the primary, so it needs no new epoch, no new cooldown and no page.
+ * A parameter that is older than this Region's last publication is a stale read or was restored. The primary has not
+ * moved, so there is no need for a new epoch, a new cooldown or a page.
  */
 const repeatPublication = (observation: Observation): ReconcileAction | undefined => {
   const [intent, own] = [ownIntent(observation), publishedHere(observation)];
@@ -53,7 +53,7 @@ const repeatPublication = (observation: Observation): ReconcileAction | undefine
     : undefined;
 };
 
-/** Whether this Region is published under the highest epoch, by this project, and with its real endpoints. */
+/** Whether the orchestrator has published this Region with the highest epoch and its actual endpoints. */
 export const isPublishedRight = (observation: Observation): boolean => {
   const parameter = ownOrHighest(observation);
   if (!parameter || !hasHighestEpoch(observation) || highestPublished(observation)?.byHand) return false;
@@ -62,17 +62,20 @@ export const isPublishedRight = (observation: Observation): boolean => {
   return isReal && publishedHere(observation) !== undefined;
 };
 
-/** Whether this Region saw itself as SECONDARY under the highest epoch. If it is PRIMARY now, it was promoted later. */
+/**
+ * Whether this Region observed itself as SECONDARY at the highest epoch. If it is PRIMARY now, it was promoted after
+ * that.
+ */
 const wasPromotedSince = ({ observation, memory }: PlanInput): boolean =>
   memory?.sawItselfSecondary === true && sameEpoch(memory.secondaryAtEpoch, highestReadEpoch(observation));
 
 /**
- * Whether every Region that answers sees this Region as the primary, and every shard takes writes. The Region with the
- * highest epoch must answer too (see `unseenSuccessor`). After a separation the views prove nothing: they show only the
- * rest of the Global Datastore, and clients belong to the cluster that left it.
+ * Whether every responsive Region reports this Region as the primary, and every shard accepts writes. The Region with
+ * the highest epoch must also respond (see `unseenSuccessor`). After a separation, the reported roles prove nothing,
+ * because they describe only the rest of the Global Datastore, while clients belong to the cluster that left it.
  *
- * A change in progress may be the promotion of another Region. But the status stays `modifying` for minutes after this
- * Region's own promotion too, and clients must not wait for that.
+ * A change in progress may be another Region's promotion. However, the status also stays `modifying` for minutes after
+ * this Region's own promotion, and clients must not wait for that.
  */
 export const isUndisputed = (input: PlanInput): boolean => {
   const { observation, assessed } = input;
@@ -83,7 +86,7 @@ export const isUndisputed = (input: PlanInput): boolean => {
   return isAgreed && isSettled && takesWrites(observation);
 };
 
-/** Whether another Region publishes a promotion of its own that may be newer than the views. */
+/** Whether another Region has published its own promotion so recently that the reported roles may predate it. */
 const isRivalNew = ({ here, published, readAt }: Observation): boolean => {
   const { primaryRegion = here } = { ...highestPublished({ published }) };
   const theirs = primaryRegion === here ? undefined : valueIfAnswered(published.get(primaryRegion));
@@ -95,27 +98,27 @@ const isRivalNew = ({ here, published, readAt }: Observation): boolean => {
 };
 
 /**
- * Whether this Region is the undisputed primary, although the highest epoch does not publish it. Epochs only order
- * publications. They never keep clients away from the cluster that takes writes.
+ * Whether this Region is the undisputed primary even though the highest epoch points elsewhere. Epochs only order
+ * publications, and never keep clients away from the cluster that accepts writes.
  */
 export const outranksEpochs = (input: PlanInput): boolean =>
   isUndisputed(input) && highestReadEpoch(input.observation) !== undefined && !hasHighestEpoch(input.observation);
 
-/** Whether a parameter names this Region as the primary, under the highest epoch that can be read. */
+/** Whether a parameter points to this Region with the highest epoch that can be read. */
 const hasHighestEpoch = (observation: Observation): boolean => {
   const parameter = highestPublished(observation);
   return parameter?.primaryRegion === observation.here && sameEpoch(parameter.epoch, highestReadEpoch(observation));
 };
 
-/** Parameters of the same epoch differ if somebody edited one of them. Then this Region's own counts. */
+/** Parameters with the same epoch differ if one of them was edited. In that case, the local parameter wins. */
 const ownOrHighest = (observation: Observation): PublishedEndpoint | undefined => {
   const [own, highest] = [publishedHere(observation), highestPublished(observation)];
   return sameEpoch(own?.epoch, highest?.epoch) ? own : highest;
 };
 
 /**
- * Whether this is the first publication: every Region answers, none has a parameter, and no epoch is known here. An
- * epoch beside the DNS record must be readable, because the new epoch has to be above it.
+ * Whether this is the first publication: every Region responds, none has a parameter, and this Region has no known
+ * epoch. Any epoch stored next to the DNS record must be readable, because the new epoch has to be higher.
  */
 const isFirst = (observation: Observation): boolean =>
   isNewName(observation) && doAllAnswer(observation) && observation.recordEpoch.outcome === 'answered';

@@ -3,8 +3,9 @@ import { primaryIn, publishedSeparation, standsAlone } from '../state/roles.ts';
 import { holdForWrites, type PlanInput, type ReconcileAction } from './action.ts';
 
 /**
- * The action while a Region is published as separated, there and in the other Regions. `Reconcile` never undoes a
- * separation, whatever roles the rest of the old Global Datastore takes. It reminds people until they start a run.
+ * Plans the action in any Region while a Region is published as separated. `Reconcile` never undoes a separation,
+ * whatever roles the rest of the old Global Datastore assumes. It keeps sending reminders until an operator starts a
+ * run.
  */
 export const planSeparated = ({ observation }: PlanInput): ReconcileAction | undefined => {
   const parameter = publishedSeparation(observation);
@@ -13,7 +14,8 @@ export const planSeparated = ({ observation }: PlanInput): ReconcileAction | und
   const { primaryRegion: separated } = parameter;
   const group = datastore.globalReplicationGroupId;
   const isPrimary = primaryIn(groups.get(here)) === here;
-  // A cluster that has left never joins its Global Datastore again. So people have rebuilt it, or edited the parameter.
+  // A cluster that has left a Global Datastore can never rejoin it, so the Global Datastore was rebuilt or the
+  // parameter was edited.
   const isMemberAgain = primaryIn(groups.get(separated)) === separated;
   const remind = (detail: string): ReconcileAction => ({
     kind: 'settled',
@@ -23,12 +25,12 @@ export const planSeparated = ({ observation }: PlanInput): ReconcileAction | und
 
   if (separated !== here) {
     const rest = isPrimary
-      ? `${here} is PRIMARY of what remains of ${group} and takes writes that never reach ${separated}`
-      : `${here} holds what remains of ${group}`;
+      ? `${here} is PRIMARY of what remains of ${group} and accepts writes that never reach ${separated}`
+      : `${here} hosts what remains of ${group}`;
     return remind(`${separated} is published as separated; ${rest}`);
   }
   if (!standsAlone(observation))
-    return isPrimary ? remind(`${here} is still published as separated, and is PRIMARY of ${group} by now`) : undefined;
-  if (!parameter.byHand) return remind(`${here} left ${group} and takes writes on its own`);
+    return isPrimary ? remind(`${here} is still published as separated but is now PRIMARY of ${group}`) : undefined;
+  if (!parameter.byHand) return remind(`${here} left ${group} and accepts writes independently`);
   return takesWrites(observation) ? { kind: 'adopt' } : holdForWrites(observation);
 };

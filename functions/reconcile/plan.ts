@@ -12,8 +12,8 @@ import { isUndisputed, planPrimary } from './plan-primary.ts';
 import { planSeparated } from './plan-separated.ts';
 
 /**
- * The next action that brings what is published in line with reality. The first rule that applies decides. The same
- * input always gives the same action, so repeating an action after a crash is harmless.
+ * Returns the next action that brings the published state in line with reality. The first matching rule wins. The same
+ * input always produces the same action, so repeating an action after a crash is harmless.
  */
 export const planReconcile = (input: PlanInput): ReconcileAction => {
   const held = holdForRun(input);
@@ -22,26 +22,30 @@ export const planReconcile = (input: PlanInput): ReconcileAction => {
   return planEdits(input, planned) ?? planned;
 };
 
-/** `Reconcile` changes nothing while a run may. */
+/** `Reconcile` does not change anything while a run might. */
 const holdForRun = (input: PlanInput): ReconcileAction | undefined => {
   const { claim } = input.observation.incident;
   if (!claim) return undefined;
-  // The last function of an ended run may still be active. It is safe to publish what that function would publish.
+  // The last function of a finished run may still be active. It is safe to publish what that function would publish.
   if (input.owner === 'ended') return isOnlyFinishLeft(input) ? undefined : hold('RunAtWork', claim.owner);
-  // A run that only waits loses its claim to `Reconcile`, and stops at its next step if another epoch is published.
+  // A run that is only waiting loses its lock to `Reconcile`, and stops at its next step if another epoch has been
+  // published.
   return input.owner !== 'dead' && !claim.yielding ? hold('RunAtWork', claim.owner) : undefined;
 };
 
 const isOnlyFinishLeft = (input: PlanInput): boolean => !planByEpochs(input) && planFinish(input)?.kind === 'finish';
 
-/** The action if this Region's parameter is unreadable, or if its parameter or journal lacks a published epoch. */
+/**
+ * Plans the action if this Region's parameter is unreadable, or if its parameter or journal is missing a published
+ * epoch.
+ */
 const planByEpochs = (input: PlanInput): ReconcileAction | undefined => {
   const { here, published } = input.observation;
   const mine = published.get(here);
   if (mine?.outcome !== 'answered' && !isGarbled(mine))
-    return hold('Unreadable', `the parameter of ${here}: ${mine?.detail ?? 'not read'}`);
+    return hold('Unreadable', `the parameter in ${here}: ${mine?.detail ?? 'not read'}`);
   const copy = planCopy(input);
-  // Another Region's new epoch is above all that a lost journal contained, so the copy brings the journal up to date.
+  // Another Region's new epoch is higher than anything in a lost journal, so copying it brings the journal up to date.
   if (copy?.kind === 'copy' && copy.parameter.primaryRegion !== here) return copy;
   const unjournaled = unjournaledEpoch(input.observation);
   return unjournaled ? planLostJournal(input, unjournaled) : copy;
@@ -50,36 +54,37 @@ const planByEpochs = (input: PlanInput): ReconcileAction | undefined => {
 const planLostJournal = (input: PlanInput, unjournaled: Epoch): ReconcileAction => {
   const { observation, assessed } = input;
   const detail = journalBehindBy(unjournaled);
-  // If all Regions agree on the primary, it does not matter what the journal contained.
+  // If all Regions agree on the primary, the journal's lost contents do not matter.
   if (isUndisputed(input) && doAllAnswer(observation)) return { kind: 'adopt', recovered: detail };
   if (assessed.evidence.roles.here !== 'PRIMARY') return hold('JournalBehind', detail);
-  // No override publishes a primary that takes no writes. People must repair its cluster first.
+  // No override can publish a primary that does not accept writes. An operator must repair its cluster first.
   if (assessed.situation.name === 'unserved' && !takesWrites(observation)) return holdForWrites(observation);
   return hold('JournalBehind', detail, { region: observation.here, override: ['JournalBehind'] });
 };
 
-/** The action that follows from this Region's role in the Global Datastore. */
+/** Plans the action based on this Region's role in the Global Datastore. */
 const planByRole = (input: PlanInput): ReconcileAction => {
   const { observation } = input;
   const { here } = observation;
   const group = observation.groups.get(here);
-  // A Region that left its Global Datastore may not see that group any more. Its own cluster shows that it left.
+  // A Region that has left its Global Datastore may no longer be able to describe it, but its own cluster shows that it
+  // left.
   if (standsAlone(observation)) return notAMember(observation);
   if (group?.outcome !== 'answered') return hold('Unreadable', `the roles in ${here}: ${group?.detail ?? 'not read'}`);
   if (!memberIn(group.value, observation)) return notAMember(observation);
 
   const primary = onlyPrimary(group.value);
-  if (primary === undefined) return hold('RolesUnclear', `${here} does not see exactly one PRIMARY`);
+  if (primary === undefined) return hold('RolesUnclear', `${here} does not report exactly one PRIMARY`);
   if (primary === here) return planPrimary(input);
   const parameter = highestPublished(observation);
   if (!parameter || parameter.primaryRegion === primary) return { kind: 'settled', parameter };
-  const detail = `${here} sees ${primary} as PRIMARY, but ${parameter.primaryRegion} is published`;
+  const detail = `${here} reports ${primary} as PRIMARY, but ${parameter.primaryRegion} is published`;
   return hold('PrimaryUnpublished', detail, { region: primary, override: [] });
 };
 
 const notAMember = ({ here, datastore }: Observation): ReconcileAction =>
   hold(
     'NotAMember',
-    `${here} does not see ${datastore.replicationGroups[here] ?? 'its replication group'} in ` +
-      `${datastore.globalReplicationGroupId}: it may have been separated, and takes no part in failover`,
+    `${here} does not list ${datastore.replicationGroups[here] ?? 'its replication group'} in ` +
+      `${datastore.globalReplicationGroupId}. It may have been separated, and is excluded from failover`,
   );

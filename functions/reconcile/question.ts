@@ -5,18 +5,23 @@ import { isQuestionMoot } from '../state/claim.ts';
 import { lastingMs } from './outage-over.ts';
 import type { Observed } from './pass.ts';
 
-/** The run whose question about a promotion this pass finds moot: clients are served again, and that has lasted. */
+/**
+ * Returns the run whose promotion approval request is obsolete, because clients have been able to write again for long
+ * enough.
+ */
 export const mootQuestionOf = ({ observation: { incident }, assessed }: Observed, now: number): string | undefined => {
   const question = promotionQuestion(incident);
   const servedSince = incident.outage?.servedSince;
   if (!question || isQuestionMoot(incident) || servedSince === undefined) return undefined;
   const overAt = Date.parse(servedSince) + lastingMs;
   const isOver = assessed.situation.availability.state === 'served' && now >= overAt;
-  // A question that was asked after the end of an outage is not about that outage.
+  // A request that was made after an outage ended is not about that outage.
   return isOver && Date.parse(question.askedAt) < overAt ? question.owner : undefined;
 };
 
-/** The request that people should answer: it is open, its run holds the claim, and its outage is not over. */
+/**
+ * Returns the request that is awaiting a response: it is open, its run holds the lock, and its outage has not ended.
+ */
 export const pendingQuestion = (incident: Incident, now: number): ApprovalRequest | undefined => {
   const { approval, claim } = incident;
   return isOpenRequest(approval, now) && claim?.owner === approval.owner && !isShownAsMoot(incident)
@@ -24,7 +29,10 @@ export const pendingQuestion = (incident: Incident, now: number): ApprovalReques
     : undefined;
 };
 
-/** For pages and `gdf`, which also reads Regions of release 0.2.0. There, only the page about the end shows it. */
+/**
+ * Used by pages and by `gdf`, which also reads Regions on release 0.2.0. In those Regions, only the end-of-outage page
+ * shows that a request is obsolete.
+ */
 export const isShownAsMoot = (incident: Incident): boolean => {
   const question = promotionQuestion(incident);
   const isPaged = question && incident.outage?.told.some(({ topic, at }) => topic === 'over' && at > question.askedAt);

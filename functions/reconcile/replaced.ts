@@ -13,7 +13,10 @@ import { describeSuccessor, successorOf } from '../state/successor.ts';
 import type { Planned } from './pass.ts';
 import { whyOff } from './unsettled.ts';
 
-/** The epoch that the key of this Region's cache must get, because another Region has published itself as its successor. */
+/**
+ * Returns the epoch to write to the key in this Region's cache, if another Region has published itself as the
+ * successor.
+ */
 export const epochToFenceWith = ({
   observation,
   memory,
@@ -23,7 +26,10 @@ export const epochToFenceWith = ({
   return successor?.hearsay ? undefined : successor?.epoch;
 };
 
-/** Whether this Region is the published primary, would fence for a successor, and does not reach a Region that could be one. */
+/**
+ * Whether this Region is the published primary, would fence itself for a successor, and cannot reach a Region that
+ * could be one.
+ */
 export const mayBeReplacedUnseen = (observation: Observation): boolean => {
   const { here, published } = observation;
   const isLeading =
@@ -34,34 +40,41 @@ export const mayBeReplacedUnseen = (observation: Observation): boolean => {
 const mayFence = ({ datastore, automation }: Observation): boolean =>
   datastore.announcePrimary === true && mayAct(automation);
 
-/** The successor that people must hear of, because this Region's cache may take writes and this pass does not end that. */
+/**
+ * Returns the successor that must be paged, because this Region's cache may still accept writes and this pass will not
+ * stop that.
+ */
 export const successorToPage = ({ action, observation, assessed }: Planned): Successor | undefined => {
   const { successor, separated } = assessed.evidence;
   const isLeft = action.kind === 'settled' || (action.kind === 'hold' && action.reason !== 'RunAtWork');
   const isWritable = hasWritableNode(observation) || valueIfAnswered(observation.touch)?.remote?.wrote === true;
-  // The page about a separation has its own steps.
+  // The separation page has its own instructions.
   const isTold = separated !== undefined && action.kind === 'settled';
   return isLeft && isWritable && !isTold ? successor : undefined;
 };
 
-/** What a pass has left. `announced`: the epoch in the key of this Region's cache. */
+/** The result of a pass. `announced` is the epoch in the key in this Region's cache. */
 interface Left {
   readonly problems: readonly Problem[];
   readonly announced: Epoch | undefined;
 }
 
-/** The differences as which a replacement shows, depending on what can be read. */
+/** The differences that a replacement can appear as, depending on what can be read. */
 const symptoms: readonly ProblemName[] = ['RolesUnclear', 'Unconfirmed', 'PrimaryUnpublished', 'PrimaryNotAnnounced'];
 
-/** The problems of a pass. If this Region has been replaced, or may have been, the first one says what people must do. */
+/**
+ * Returns the problems of a pass. If this Region has or may have been replaced, the first problem tells the operator
+ * what to do.
+ */
 export const withSuccessor = (planned: Planned, { problems, announced }: Left): readonly Problem[] => {
   const { observation, assessed } = planned;
-  // A cache that is down may return and take writes, and a problem that was paged is not paged again then.
+  // A cache that is down may recover and accept writes, and a problem that was already paged would not be paged again
+  // at that point.
   const isUnclear =
     assessed.evidence.roles.here === 'PRIMARY' &&
     problems.some(({ reason, isMuted }) => reason === 'RolesUnclear' && !isMuted);
   const successor = isUnclear ? assessed.evidence.successor : successorToPage(planned);
-  // `NotDemoted` rests on ElastiCache's own word, and says all that people need.
+  // `NotDemoted` is based on what ElastiCache itself reports, and already gives the operator everything they need.
   if (!successor || problems.some(({ reason }) => reason === 'NotDemoted')) return problems;
   const symptom: Problem = problems.find(({ reason }) => symptoms.includes(reason)) ?? {
     reason: 'RolesUnclear',
@@ -80,13 +93,13 @@ const onPublication = (observation: Observation, { epoch }: Successor, announced
   return {
     todo: stating(
       'StrayWrites',
-      `Keep writers away from ${here}, and point them to ${there}. Only ${there} will keep its data.`,
+      `Keep writers away from ${here} and point them to ${there}. Only ${there} will keep its data.`,
     ),
     facts: [
-      `${there} was promoted after ${here}. Once they reach each other, ${here} copies it and loses its own writes.`,
+      `${there} was promoted after ${here}. When the two Regions reconnect, ${here} will resync from it and lose its own writes.`,
       ...keyLines(observation, announced),
       ...(isMisleading ? [`The parameter in ${here} still points to ${here}.`] : []),
-      `Publish ${here} only if ${there} is lost for good. The runbook has the command.`,
+      `Publish ${here} only if ${there} is permanently lost. See the runbook for the command.`,
     ],
   };
 };
@@ -95,18 +108,21 @@ const keyLines = (observation: Observation, announced: Epoch | undefined): strin
   const { here, automation } = observation;
   if (!announced) return [];
   const key = `The key ${redisKeys.primary} in ${here}`;
-  if (announced.region !== here) return [`${key} names ${announced.region}, so its clients do not write to ${here}.`];
-  return [`${key} still names ${here}${mayAct(automation) ? '' : `, because ${whyOff(observation)}`}.`];
+  if (announced.region !== here)
+    return [`${key} points to ${announced.region}, so clients that follow it do not write to ${here}.`];
+  return [`${key} still points to ${here}${mayAct(automation) ? '' : `, because ${whyOff(observation)}`}.`];
 };
 
 const onHearsay = ({ here }: Observation, { epoch: { region: there }, hearsay }: Successor): Told => ({
   todo: stating(
     'MayBePrimary',
-    `Find out whether ${there} is PRIMARY. If it is, keep writers away from ${here}: only ${there} will keep its data.`,
+    `Find out whether ${there} is PRIMARY. If it is, keep writers away from ${here}, because only ${there} will keep its data.`,
     there,
   ),
   facts: [
-    hearsay === 'key' ? `Clients of the key do not write to ${here}.` : `Nothing has stopped the writes to ${here}.`,
-    `If ${there} has not taken over, or is lost for good, the runbook has the steps.`,
+    hearsay === 'key'
+      ? `Clients that follow the key do not write to ${here}.`
+      : `Writes to ${here} have not been stopped.`,
+    `If ${there} has not taken over or is permanently lost, follow the steps in the runbook.`,
   ],
 });

@@ -9,12 +9,15 @@ import type { Observed, Retrigger } from './pass.ts';
 
 /** Passes start a minute apart, or slightly less. */
 const earlyMs = 15_000;
-/** The pauses between failover runs are 1, 2, 4, 8 and then 15 minutes. */
+/** The delays between failover runs are 1, 2, 4, 8 and then 15 minutes. */
 const longestRunPauseMs = 15 * minuteMs;
-/** While `Reconcile` sees no objection to a promotion, this many runs start a minute apart before the pauses grow. */
+/**
+ * While `Reconcile` finds nothing that blocks a promotion, this many runs start a minute apart before the backoff
+ * begins.
+ */
 const quickRuns = 10;
 
-/** Whether a run was started just now, and none in the two minutes before. */
+/** Whether a run has just started, and none started in the previous two minutes. */
 export const isFreshStart = (before: Retrigger | undefined, { lastAttemptAt }: Retrigger): boolean => {
   if (lastAttemptAt === undefined || lastAttemptAt === before?.lastAttemptAt) return false;
   const last = before?.lastAttemptAt;
@@ -27,9 +30,10 @@ interface Plan {
 }
 
 /**
- * Whether to start a failover run now, and what to remember. An alarm acts only when its state changes, so after a hold
- * or a cooldown it would never start another run. `Reconcile` starts runs as long as the outage lasts, unless the switch
- * forbids it or a run is at work. A run that only waits for people does not block an automatic run.
+ * Decides whether to start a failover run now, and returns the state to store. An alarm acts only when its state
+ * changes, so it would never start another run after a hold or a cooldown. `Reconcile` keeps starting runs while the
+ * outage lasts, unless the automation switch forbids it or a run is in progress. A run that is only waiting for
+ * approval does not block an automatic run.
  */
 export const planRetrigger = ({ observation, assessed, memory, isClaimed }: Observed, now: Date): Plan => {
   const { automation, datastore, incident } = observation;
@@ -38,13 +42,13 @@ export const planRetrigger = ({ observation, assessed, memory, isClaimed }: Obse
     incident.claim?.yielding === true && automation === 'auto' && isReady && !isSeparationAsked(incident.approval, now);
   const isOn = automation !== 'off' && automation !== 'unreadable';
   const mayStart = isOn && (!isClaimed || mayTakeOver || isQuestionMoot(incident));
-  // While a run is at work, it sees what changes. Start a run at once when automation is turned on again.
+  // A run in progress detects changes itself. When automation is turned back on, start a run immediately.
   const prospect =
     seen === 'seen' && (mayStart || !isOn) ? expectedDecision({ observation, assessed }, now) : undefined;
   return retrigger(memory, { outage: seen, mayStart, isReady, prospect, now });
 };
 
-/** What an automatic run would do now, and the guards that it would meet. */
+/** Describes what an automatic run would do now, and the guards that it would hit. */
 const expectedDecision = (
   { observation, assessed: { evidence } }: Pick<Observed, 'observation' | 'assessed'>,
   now: Date,
@@ -73,8 +77,8 @@ interface Sighting {
 }
 
 /**
- * Spaces the runs at growing intervals. Only a check that shows the end of the outage resets them. The `prospect` is
- * what a run would do now. If it changes to anything but a hold, the pause falls back to a minute.
+ * Schedules runs with exponential backoff, which is reset only by a check that shows that the outage has ended.
+ * `prospect` is what a run would do now. If it changes to anything other than a hold, the delay drops back to a minute.
  */
 export const retrigger = (before: Retrigger | undefined, observed: Sighting): Plan => {
   const { outage, mayStart, isReady, prospect = before?.prospect, now } = observed;
@@ -84,9 +88,9 @@ export const retrigger = (before: Retrigger | undefined, observed: Sighting): Pl
   const doublings = isNew ? 0 : Math.max(0, attempts - 1 - (isReady ? quickRuns : 0));
   const pauseMs = Math.min(minuteMs * 2 ** doublings, longestRunPauseMs) - earlyMs;
   const sinceMs = lastAttemptAt === undefined ? pauseMs : now.getTime() - Date.parse(lastAttemptAt);
-  // An attempt in the future is not ours, and must not suppress new runs.
+  // An attempt with a future timestamp is invalid, and must not suppress new runs.
   const start = outage === 'seen' && mayStart && (sinceMs >= pauseMs || sinceMs < -minuteMs);
-  // A new prospect stays new until a run is started for it.
+  // A changed prospect counts as new until a run is started for it.
   const noted = isNew && !start ? before?.prospect : prospect;
   const runs = start
     ? { attempts: attempts + 1, lastAttemptAt: now.toISOString() }
@@ -95,10 +99,11 @@ export const retrigger = (before: Retrigger | undefined, observed: Sighting): Pl
 };
 
 /**
- * Whether there is an outage that a run here could end. It is `seen` at once if clients are shown not to be served, and
- * after the policy's persistence if that is unknown, so that unreadable sources hide no outage.
+ * Whether there is an outage that a run in this Region could end. It is `seen` immediately if clients are known to be
+ * unable to write. If that is unknown, it is `seen` after the policy's persistence period, so that unreadable sources
+ * cannot hide an outage.
  *
- * `isReady`: `Reconcile` sees no objection to a promotion, except those for which a run would wait.
+ * `isReady` means that nothing blocks a promotion, apart from guards that a run would wait for.
  */
 export const outageIn = (
   { evidence, situation }: Assessed,

@@ -12,27 +12,29 @@ import { describeSwitch, inForceOf } from '../state/automation-switch.ts';
 import type { Observation } from '../state/observation.ts';
 import type { Hold, Notice, ReconcileAction } from './action.ts';
 
-/** The difference that a hold leaves. A run at work is none. */
+/** Returns the difference for a hold. A run in progress is not a difference. */
 export const heldDifference = (observation: Observation, { reason, detail, byRun }: Hold): Problem | undefined =>
   reason === 'RunAtWork' ? undefined : { reason, detail, requests: byRun ? [runRequest(observation, byRun)] : [] };
 
-/** The reminder of a separation. Nobody must rebuild a Global Datastore that is whole. */
+/** Returns the separation reminder. It must not tell the operator to rebuild a Global Datastore that is intact. */
 export const noticeDifference = (observation: Observation, { publishAgain: region, ...notice }: Notice): Problem =>
   region === undefined
     ? notice
     : {
         ...notice,
-        todo: `ElastiCache shows ${region} as the primary. If you have rebuilt the Global Datastore, or no cluster ever left it, publish ${region} again.`,
+        todo: `ElastiCache reports ${region} as the primary. If you have rebuilt the Global Datastore, or no cluster ever left it, republish ${region}.`,
         requests: [runRequest(observation, { region, override: [] })],
       };
 
-/** The difference if the switch forbids an action. `undone` says what the action would do. */
+/**
+ * Returns the difference for an action that the automation switch forbids. `undone` describes what the action would do.
+ */
 export const forbiddenDifference = (
   observation: Observation,
   { kind, undone }: { readonly kind: ReconcileAction['kind']; readonly undone: string },
 ): Problem => {
   const { automation, datastore, incident } = observation;
-  // Nothing was ever published here. Whoever deployed it with automation off knows that.
+  // This Region has never published anything, which is expected if it was deployed with automation off.
   const isNew = incident.epoch === undefined && (kind === 'first' || kind === 'copy');
   return {
     reason: 'AutomationOff',
@@ -45,25 +47,26 @@ export const forbiddenDifference = (
   };
 };
 
-/** The difference that a failed action leaves. */
+/** Returns the difference for a failed action. */
 export const failedDifference = (observation: Observation, error: Error): Problem | undefined => {
   const { name: reason, message: detail, cause } = error;
-  // Somebody else is at work, for example another invocation of `Reconcile`. The next pass shows the result.
+  // Another process holds the lock, such as another `Reconcile` invocation. The next pass will see the result.
   if (error instanceof ClaimLost) return undefined;
-  // The next pass reads why the switch is off, and until when.
+  // The next pass reads why the automation switch is off, and until when.
   if (error instanceof SwitchedOff) return { reason: 'AutomationOff', detail, afterMs: transientMs };
-  // A call that timed out, or that met a busy Route 53, may pass next time.
+  // A call that timed out or found Route 53 busy may succeed next time.
   const first = reason === 'RecordNotChanged' && cause instanceof Error ? cause.name : reason;
   const mayPass = first === 'TimeoutError' || first === 'RecordBusy';
-  // Only the epoch beside the record is behind, and no client reads that. A denial would also stop the next failover.
+  // Only the epoch next to the DNS record is out of date, and no client reads it. A denial is still reported, because
+  // it would also block the next failover.
   if (reason === 'RecordNotChanged' && !first.startsWith('AccessDenied') && doesRecordLeadHere(observation))
     return undefined;
-  // The page about the end of an outage waits for that of the record, so the second failure is enough then.
+  // The end-of-outage page waits for the page about the DNS record, so in that case the second failure is enough.
   const { outage } = observation.incident;
   const isAwaited = reason === 'RecordNotChanged' && outage !== undefined && pagesSinceEnd(outage).length > 0;
   const failed = { detail, isDaily: false, ...(mayPass && { afterMs: isAwaited ? minuteMs / 2 : transientMs }) };
   if (!isProblemName(reason)) return { ...failed, reason: 'ReconcileFailed', error: reason };
-  // The Regions are deployed one after the other. The published cluster may be lost, which only people know.
+  // Regions are deployed one at a time. The published cluster may be lost, which only an operator can determine.
   return reason === 'DeploymentsDiffer'
     ? { ...failed, reason, afterMs: transientMs, requests: [runRequest(observation)] }
     : { ...failed, reason };
@@ -75,33 +78,35 @@ const doesRecordLeadHere = ({ datastore: { dns }, touch, member }: Observation):
   return cname !== undefined && normalizeHost(cname) === (configuration ?? primary);
 };
 
-/** What forbids automatic changes, for people: the configuration or the switch. */
+/** Describes what forbids automatic changes: the configuration or the automation switch. */
 export const whyOff = (observation: Observation): string =>
   observation.automation === observation.datastore.policy.automation
-    ? `failover.config.ts says ${observation.automation}`
-    : `the switch is ${describeSwitch(inForceOf(observation))}`;
+    ? `failover.config.ts sets automation to ${observation.automation}`
+    : `the automation switch is ${describeSwitch(inForceOf(observation))}`;
 
-/** The command that deletes the switch. There is none if the configuration itself says `off`. */
+/**
+ * Returns the command that deletes the automation switch. There is none if the configuration itself specifies `off`.
+ */
 export const switchOn = ({ name, here, datastore, automation }: Observation): NonNullable<Page['commands']> => {
   const command = advice`${aws('ssm delete-parameter')} --region ${here} --name ${switchName(name)}`;
   return automation === datastore.policy.automation
     ? []
     : [
         {
-          why: 'To turn automation on again, as configured',
+          why: 'To resume automation as configured',
           gdf: gdfCommand('resume', name, { region: here }),
           command,
         },
       ];
 };
 
-/** The request by which people start a run that publishes a Region: by default this one, without an override. */
+/** Builds the request for a manual run that publishes a Region. The default is this Region, without any override. */
 export const runRequest = ({ name, here, groups }: Observation, run?: Hold['byRun']): PageRequest => {
   const { region = here, override = [] } = run ?? {};
   const input = { datastore: name, ...(override.length > 0 && { override }) };
   const isDark = groups.get(region)?.outcome === 'dark';
   return {
-    why: `If ${region} is the primary that clients should use${isDark ? ', once it answers' : ''}`,
+    why: `If ${region} is the primary that clients should use${isDark ? ', once it responds' : ''}`,
     purpose: 'PointClients',
     condition: isDark ? 'once' : 'if',
     region,

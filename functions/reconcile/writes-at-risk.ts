@@ -14,11 +14,12 @@ import { standsAlone } from '../state/roles.ts';
 import type { Planned } from './pass.ts';
 
 /*
- * Clusters that acknowledge writes which ElastiCache may discard. Their clients see no error, so only a page can save
- * those writes. Once paged, such a problem ends only on proof, and never because something cannot be read.
+ * Detects clusters that acknowledge writes that ElastiCache may discard. Their clients see no errors, so only a page
+ * can save those writes. Once paged, such a problem is resolved only by positive evidence, never because something
+ * cannot be read.
  */
 
-/** This Region is a secondary by the API, and its nodes take writes all the same. */
+/** Detects that the API reports this Region as a secondary while its nodes still accept writes. */
 export const notDemoted = (planned: Planned): Problem | undefined => {
   const { observation, assessed } = planned;
   const { here, demotions } = observation;
@@ -29,8 +30,8 @@ export const notDemoted = (planned: Planned): Problem | undefined => {
   const what = writable.length < shardCount(observation) ? `shard ${writable.join(', ')}` : 'the cache';
   return {
     reason: 'NotDemoted',
-    detail: `${what} in ${here} took a test write, although ElastiCache shows ${here} as a secondary of ${primary}`,
-    // A restart helps only once the application finds the new primary.
+    detail: `${what} in ${here} accepted a test write, although ElastiCache reports ${here} as a secondary of ${primary}`,
+    // A restart helps only if the application can then find the new primary.
     todo:
       publishedHere(observation)?.primaryRegion === primary
         ? `Restart the applications that are still connected to the cache in ${here}, so that they write to ${primary}.`
@@ -44,7 +45,7 @@ const isCopy = (observation: Observation): boolean =>
   localShards(observation.touch).filter(({ role }) => role !== 'unknown').length >= shardCount(observation) &&
   !hasWritableNode(observation);
 
-/** The published primary takes writes, while the promotion of another Region is under way, or may be. */
+/** Detects that the published primary accepts writes while another Region is or may be being promoted. */
 export const promotionPending = (planned: Planned): Problem | undefined => {
   const { here, groups, incident } = planned.observation;
   const status = valueIfAnswered(groups.get(here))?.status;
@@ -58,34 +59,43 @@ export const promotionPending = (planned: Planned): Problem | undefined => {
   return found ?? asPaged(planned, 'PromotionPending');
 };
 
-/** The Region of a switchover knows of its call. A test write that passes after that call shows that the pause is over. */
+/**
+ * The switchover's target Region has a record of the call. A test write that succeeds after that call proves that the
+ * write pause has ended.
+ */
 const endedPause = ({ here, incident: { intent }, touch, readFrom }: Observation): Problem | undefined =>
   intent?.fence && readFrom > Date.parse(intent.calledAt) && valueIfAnswered(touch)?.remote?.wrote
     ? {
         reason: 'PromotionPending',
-        detail: `the switchover to ${here} was called at ${dateOf(intent.calledAt)} and is not done, but ${intent.from} takes writes again`,
+        detail: `the switchover to ${here} was requested at ${dateOf(intent.calledAt)} and has not finished, but ${intent.from} is accepting writes again`,
         todo: 'Stop the writers until the primary has moved, or keep a copy of what they write.',
       }
     : undefined;
 
-/** The API does not say what a change is. Only the Region that is promoted knows, so its silence is reason enough. */
+/**
+ * The API does not report what kind of change is in progress. Only the Region being promoted knows, so an unresponsive
+ * Region is reason enough to page.
+ */
 const unseenChange = ({ observation, memory }: Planned): Problem | undefined => {
   const { here, groups, readAt } = observation;
   const silent = darkMembers(observation).filter(
     (region) => groups.get(region)?.outcome === 'dark' && region !== awaitedRegion(observation),
   );
-  // A Region that has read the epoch of its successor pages `RolesUnclear`.
+  // A Region that has read its successor's epoch pages `RolesUnclear` instead.
   if (silent.length === 0 || !takesWrites(observation) || highestReadEpoch(observation)?.region !== here)
     return undefined;
   const since = dateOf(memory?.changingSince ?? readAt);
-  const detail = `${here} has seen the Global Datastore modifying since ${since}, and cannot ask ${silent.join(' or ')} whether it is being promoted`;
+  const detail = `the Global Datastore has been modifying since ${since}, and ${here} cannot reach ${silent.join(' or ')} to check whether it is being promoted`;
   return { reason: 'PromotionPending', detail };
 };
 
-/** A pass sees a change within this time. The scheduler starts it at any second of its minute. */
+/** A pass detects a change within this time, because the scheduler can start it at any second of the minute. */
 const seenWithinMs = 2 * minuteMs;
 
-/** Whether the change is the one that made this Region the primary. The status stays `modifying` for minutes after it. */
+/**
+ * Whether the current change is the one that made this Region the primary. The status stays `modifying` for minutes
+ * afterwards.
+ */
 const isOwnChange = ({ observation: { incident, readAt }, memory }: Planned): boolean => {
   const { intent } = incident;
   if (!intent || intent.kind === 'first') return false;

@@ -13,27 +13,31 @@ import { standsAlone } from '../state/roles.ts';
 import type { PlanInput } from './action.ts';
 import { isUndisputed } from './plan-primary.ts';
 
-/** Whether this Region, which is published and accepts writes, may overrule a key that names another Region. */
+/** Whether this Region, which is published and accepts writes, may overwrite a key that points to another Region. */
 export const mayOverruleKey = (input: PlanInput): boolean =>
   mayAct(input.observation.automation) &&
   doMembersAnswer(input.observation) &&
   (isUndisputed(input) || isLastMember(input));
 
-/** A Region that has left the Global Datastore may not see it any more. Its parameter shows whether it is published. */
+/**
+ * A Region that has left the Global Datastore may no longer be able to describe it. Its parameter shows whether it is
+ * published.
+ */
 const doMembersAnswer = (observation: Observation): boolean =>
   [...observation.groups].every(([region, { outcome }]) =>
     hasLeft(observation, region) ? !unreadParameters(observation).includes(region) : outcome === 'answered',
   );
 
-/** The status `primary-only` never ends, and hides no promotion. */
+/** The `primary-only` status is permanent and cannot hide a promotion. */
 const isLastMember = ({ observation, assessed }: PlanInput): boolean => {
   const { change, roles, separated } = assessed.evidence;
   return change?.status === 'primary-only' && roles.primary === observation.here && separated === undefined;
 };
 
 /**
- * The problem of a key that points clients to a cluster which has left the Global Datastore, and is not published. Unlike
- * a secondary, that cluster accepts their writes, so no client notices. People may have meant that, so only they correct it.
+ * Detects a key that points clients to an unpublished cluster that has left the Global Datastore. Unlike a secondary,
+ * that cluster accepts their writes, so clients do not notice. This may be intentional, so it is never corrected
+ * automatically.
  */
 export const keyOfSeparated = (observation: Observation, announcement: Announcement): Problem | undefined => {
   const { epoch } = announcement;
@@ -45,10 +49,13 @@ export const keyOfSeparated = (observation: Observation, announcement: Announcem
     detail: `${whyUnannounced(announcement, published)}, and ${left} has left the Global Datastore`,
     todo: stating(
       'StrayWrites',
-      `Clients of the key may be writing to ${left}. To keep them there, publish ${left} as separated. Otherwise set the key in ${observation.here} to ${primary}, as the runbook shows.`,
+      `Clients that follow the key may be writing to ${left}. To keep them there, publish ${left} as separated. Otherwise, set the key in ${observation.here} to ${primary}, as described in the runbook.`,
     ),
-    facts: [`Writes to ${left} never reach ${primary}. Copy what you need before you delete the cluster in ${left}.`],
-    // A delay would also mute it while the primary is down, which is when clients are most likely to be here.
+    facts: [
+      `Writes to ${left} never reach ${primary}. Copy any data that you need before you delete the cluster in ${left}.`,
+    ],
+    // A delay would also mute the problem while the primary is down, which is when clients are most likely to use this
+    // Region.
     afterMs: 0,
   };
 };

@@ -13,8 +13,8 @@ import { epochToFenceWith } from '../replaced.ts';
 import { keyOfSeparated, mayOverruleKey } from '../wrong-key.ts';
 
 /**
- * Writes the successor's epoch into the key of a replaced primary that still takes writes. Clients that reach only this
- * cache then stop writing to it. Returns what the key holds afterwards, if it was read. Never rejects.
+ * Writes the successor's epoch to the key in a replaced primary that still accepts writes, so that clients that can
+ * reach only this cache stop writing to it. Returns the key's resulting epoch, if it was read. Never rejects.
  */
 export const announceSuccessor = async (ports: ReconcilePorts, planned: Planned): Promise<Epoch | undefined> => {
   const { observation } = planned;
@@ -22,21 +22,22 @@ export const announceSuccessor = async (ports: ReconcilePorts, planned: Planned)
   const published = epochToFenceWith(planned);
   if (!published) return announcementIn(observation.touch)?.epoch;
   const member = valueIfAnswered(observation.member);
-  // A Region may get its cache back before ElastiCache's API. Then only its parameter has the cache's address.
+  // A Region's cache may recover before its ElastiCache API. In that case, only the parameter has the cache's address.
   const isUnread = !member && ownParameter?.primaryRegion === here;
   const cache = isUnread ? { ownParameter } : { member };
   const touch = isUnread ? await touchCaches(ports, { here, name, datastore, ...cache }) : observation.touch;
   const found = announcementIn(touch);
   if (!found || !hasWritableNode({ touch, probe })) return found?.epoch;
-  // People who send clients back here take their epoch from the clock. A false one would keep clients here for ever.
+  // An operator who sends clients back to this Region derives the epoch from the clock. A false epoch would keep
+  // clients here forever.
   const isCertain = found.epoch?.region === here && isAheadOfClock(found.epoch, observation.readAt);
   const { announcement } = await announce(ports, observation, { cache, found, published, isCertain });
   return announcement.epoch;
 };
 
 /**
- * Keeps the key in this Region's cache equal to the parameter, and returns the problem that is left. A cache that still
- * takes writes after a separation gets the key too, which keeps new clients away from that cache. Never rejects.
+ * Keeps the key in this Region's cache in sync with the parameter, and returns any remaining problem. A cache that
+ * still accepts writes after a separation also gets the key, which keeps new clients away from it. Never rejects.
  */
 export const keepAnnounced = async (ports: ReconcilePorts, planned: Planned): Promise<Problem | undefined> => {
   const { action, observation } = planned;
@@ -61,7 +62,7 @@ export const keepAnnounced = async (ports: ReconcilePorts, planned: Planned): Pr
     return keyOfSeparated(observation, announcement) ?? { reason: 'PrimaryNotAnnounced', detail };
   return {
     reason: 'PrimaryNotAnnounced',
-    detail: `${detail}, because the deployment in ${awaited.join(' and ')} lacks announcePrimary`,
+    detail: `${detail}, because the deployment in ${awaited.join(' and ')} does not have announcePrimary enabled`,
     todo: findings.DeploymentsDiffer.todo,
     afterMs: findings.DeploymentsDiffer.afterMs,
   };

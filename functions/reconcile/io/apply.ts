@@ -33,13 +33,15 @@ interface Work extends Planned {
 }
 
 /**
- * Applies an action under the datastore's claim. The claim of a run that only waits is taken over, and given back after
- * a repair. If the switch forbids the action, this returns what is left undone. The switch is read again before each
- * change, because half a minute may have passed: this throws `SwitchedOff` if it was turned off meanwhile.
+ * Applies an action while holding the datastore's lock. If a waiting run holds the lock, it is taken over and returned
+ * after a repair. If the automation switch forbids the action, returns a description of what was not done. The switch
+ * is re-read before each change, because half a minute may have passed, and `SwitchedOff` is thrown if it was turned
+ * off in the meantime.
  */
 export const applyAction = async (ports: ReconcilePorts, work: Work): Promise<string | undefined> => {
   const { action, observation, pass } = work;
-  // An upgrade must not page whoever has turned automation off. The new parameters wait until it is on.
+  // An upgrade must not page an operator who has turned automation off, so the new parameters wait until it is on
+  // again.
   const isDue = work.copies.differ && (!work.copies.addsAddresses || mayAct(observation.automation));
   const ahead = action.kind === 'settled' && isDue ? ifReported(work, publishedHere(observation)) : undefined;
   if (action.kind === 'settled' && !ahead && !needsDnsChange(work, action.parameter)) return undefined;
@@ -47,7 +49,8 @@ export const applyAction = async (ports: ReconcilePorts, work: Work): Promise<st
 
   const claim = newClaim(reconcileOwner(pass.requestId), ports.clock.now());
   const found = observation.incident.claim;
-  if (!(await ports.journal.claim(pass.name, { claim, from: found }))) throw new ClaimLost('another run was faster');
+  if (!(await ports.journal.claim(pass.name, { claim, from: found })))
+    throw new ClaimLost('another run acquired the lock first');
   try {
     if (action.kind === 'settled') await repair(ports, work, { parameter: action.parameter, ahead });
     else if (action.kind === 'copy') await copy(ports, observation, action.parameter);
@@ -58,7 +61,8 @@ export const applyAction = async (ports: ReconcilePorts, work: Work): Promise<st
         action.kind === 'finish' ? observation.incident.intent : await acceptIntent(ports, work, action.kind),
       );
   } finally {
-    // Without its claim, a run that asks people would be replaced by another, which asks them again.
+    // Without its lock, a run that is waiting for approval would be replaced by another run, which would request
+    // approval again.
     if (found?.yielding && keepsEpoch(work)) await ports.journal.claim(pass.name, { claim: found, from: claim });
     else await ports.journal.release(pass.name, claim.owner);
   }
@@ -69,7 +73,7 @@ const keepsEpoch = ({ action, observation }: Work): boolean =>
   action.kind === 'settled' ||
   (action.kind === 'copy' && sameEpoch(publishedHere(observation)?.epoch, action.parameter.epoch));
 
-/** A repair passes on what a parameter holds, and anybody with the permission may have written that (N23). */
+/** A repair propagates the parameter's value, which anyone with write permission could have set (N23). */
 const ifReported = ({ observation }: Work, parameter: PublishedEndpoint | undefined): PublishedEndpoint | undefined =>
   parameter && isReported(parameter, observation.reported) ? parameter : undefined;
 
@@ -77,12 +81,12 @@ const needsDnsChange = (work: Work, parameter: PublishedEndpoint | undefined): b
   ifReported(work, parameter) !== undefined && (work.readiness.isTtlTooLong || dnsDiffers(work.observation, parameter));
 
 const describeAction = ({ action, observation }: Work, ahead: PublishedEndpoint | undefined): string => {
-  if (action.kind === 'copy') return `${action.parameter.primaryRegion} is to be published here`;
-  if (action.kind !== 'settled') return `${observation.here} is to be published`;
-  return ahead ? 'the plain parameters are to be written' : 'the DNS record is to be changed';
+  if (action.kind === 'copy') return `${action.parameter.primaryRegion} needs to be published in this Region`;
+  if (action.kind !== 'settled') return `${observation.here} needs to be published`;
+  return ahead ? 'the plain parameters need to be written' : 'the DNS record needs to be updated';
 };
 
-/** Makes the plain parameters agree with `ahead`, and the DNS record with `parameter`. */
+/** Updates the plain parameters to match `ahead`, and the DNS record to match `parameter`. */
 const repair = async (
   ports: ReconcilePorts,
   work: Work,
@@ -104,10 +108,12 @@ const repair = async (
   const { outcome } = await repairDnsRecord(ports, work, parameter);
   const { dns } = datastore;
   if (outcome === 'already-so' && !readiness.isTtlTooLong && dns !== 'none')
-    throw new RecordUnresolved(`${dns.record} is right in ${dns.zone}, and does not resolve so in this network`);
+    throw new RecordUnresolved(
+      `${dns.record} is correct in ${dns.zone} but does not resolve correctly in this network`,
+    );
 };
 
-/** An error about the DNS record itself keeps its own name. Any other failed call becomes `RecordNotChanged`. */
+/** An error about the DNS record itself keeps its name. Any other failed call becomes `RecordNotChanged`. */
 const repairDnsRecord = async (
   ports: ReconcilePorts,
   work: Work,
@@ -130,7 +136,7 @@ const copy = async (ports: ReconcilePorts, observation: Observation, parameter: 
   } catch (error) {
     const mine = publishedHere(observation);
     if (!mine || !sameEpoch(mine.epoch, parameter.epoch)) throw error;
-    // If the copy here is right, somebody edited the original, and only its Region has something to correct.
+    // If the local copy is correct, the original was edited, and only the original's Region needs to correct it.
     return confirmEndpoints(ports, { datastore, parameter: mine });
   }
   await stopWhileOff(ports, observation);
@@ -138,7 +144,7 @@ const copy = async (ports: ReconcilePorts, observation: Observation, parameter: 
   await ports.journal.rememberEpoch(name, parameter.epoch);
 };
 
-/** Takes a new epoch for this Region, and notes it in the journal. */
+/** Allocates a new epoch for this Region and records it in the journal. */
 const acceptIntent = async (
   ports: ReconcilePorts,
   { pass, observation, memory }: Work,
@@ -160,7 +166,9 @@ const acceptIntent = async (
   return intent;
 };
 
-/** Publishes this Region under an intent's epoch: first the parameter, then the key in the cache, then the DNS record. */
+/**
+ * Publishes this Region with an intent's epoch: first the parameter, then the key in the cache, then the DNS record.
+ */
 const publish = async (ports: ReconcilePorts, work: Work, intent: Intent | undefined): Promise<void> => {
   if (!intent) return;
   const { action, observation } = work;
@@ -176,7 +184,7 @@ const publish = async (ports: ReconcilePorts, work: Work, intent: Intent | undef
   await publishParameter(ports, { here, datastore, parameter });
   await ports.journal.noteProgress(name, intent.epoch, { publishedAt: ports.clock.now().toISOString() });
   await announcePublication(ports, observation, parameter);
-  // A Region that was dark a moment ago is not waited for again.
+  // Do not wait again for a Region that was unreachable a moment ago.
   const regions = rivals(observation).filter((region) => published.get(region)?.outcome === 'answered');
   await nudge(ports, { regions, datastore: name });
   if (datastore.dns === 'none') return;

@@ -7,15 +7,15 @@ import type { Causes, Planned, ReconcilePorts } from '../pass.ts';
 type Asking = Pick<ReconcilePorts, 'functions'>;
 
 /**
- * Asks other Regions for the cause of what this primary sees. Makes no call while all is well, and never rejects: a page
- * without the cause is better than none.
+ * Queries other Regions for the cause of the problems that this primary detects. Makes no calls while everything is
+ * healthy. Never rejects, because a page without the cause is better than no page.
  */
 export const askCauses = async (ports: Asking, planned: Planned): Promise<Causes> => {
   const [gameDayPause, obstacles] = await Promise.all([askForPause(ports, planned), askForObstacles(ports, planned)]);
   return { gameDayPause, obstacles };
 };
 
-/** Only the journal of the Region that holds a game day has its pause. */
+/** Only the Region that runs a game day has the pause in its journal. */
 const askForPause = async (
   { functions }: Asking,
   { observation: { here, name, datastore, groups }, assessed }: Planned,

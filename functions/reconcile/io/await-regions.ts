@@ -16,17 +16,17 @@ import { primaryIn } from '../../state/roles.ts';
 import type { Observed, ReconcilePorts } from '../pass.ts';
 import { mayBeReplacedUnseen } from '../replaced.ts';
 
-/** How often a pass polls, and until when. Lambda ends it after 60 s, and the next pass goes on. */
+/** The polling interval and deadline within a pass. Lambda ends the pass after 60 s, and the next pass continues. */
 const pollEveryMs = 5000;
 const pollUntilMs = 45_000;
-/** For how long passes poll for a promotion, and for a replaced Region. Later, each pass checks only once. */
+/** How long passes keep polling for a promotion and for a replaced Region. After that, each pass checks only once. */
 const maxPromotionWaitMs = 10 * minuteMs;
 const maxReturnWaitMs = dayMs;
 
 /**
- * Waits until ElastiCache names this Region as the primary, if somebody needs to know at once. Then it starts another
- * pass in every Region that answers. Those passes are for this datastore only and never wait, or invocations would
- * multiply.
+ * Waits until ElastiCache reports this Region as the primary, if anything depends on detecting that immediately, and
+ * then starts another pass in every responsive Region. Those passes cover only this datastore and never wait, because
+ * invocations would otherwise multiply.
  */
 export const awaitPromotion = async (ports: ReconcilePorts, observed: Observed): Promise<void> => {
   const { here, name, groups, readFrom, datastore } = observed.observation;
@@ -41,8 +41,8 @@ export const awaitPromotion = async (ports: ReconcilePorts, observed: Observed):
 };
 
 /**
- * The Region that answers, and will copy a parameter that is published ahead of the API only when the roles show. The
- * run of a failover has ended by then. The run of a switchover waits for the roles itself.
+ * Returns the responsive Region that will not copy a parameter published ahead of the API until the API reports the new
+ * roles. A failover run has ended by then, whereas a switchover run waits for the roles itself.
  */
 const regionsAwaitingRoles = ({ observation, isClaimed }: Observed): Region[] => {
   const { here, groups, incident, ahead, readAt } = observation;
@@ -54,8 +54,8 @@ const regionsAwaitingRoles = ({ observation, isClaimed }: Observed): Region[] =>
 };
 
 /**
- * Whether a promotion may be under way that no run follows. For a minute after a run has ended, its last function
- * may still call for one.
+ * Whether a promotion may be in progress without a run tracking it. A run's last function can still request one for a
+ * minute after the run has ended.
  */
 const isLeftBehind = ({ observation, owner, intentOwner }: Observed): boolean => {
   const { incident, here, readAt, datastore, groups } = observation;
@@ -69,8 +69,8 @@ const isLeftBehind = ({ observation, owner, intentOwner }: Observed): boolean =>
 };
 
 /**
- * Waits for the Region that was replaced, and starts its `Reconcile` as soon as it answers. Until its parameter names
- * the new primary, its clients write to the old primary, and those writes are lost.
+ * Waits for the replaced Region and starts its `Reconcile` as soon as it responds. Until its parameter points to the
+ * new primary, its clients write to the old primary, and those writes are lost.
  */
 export const nudgeReturned = async (
   ports: Pick<Ports, 'clock' | 'functions' | 'log' | 'parameters'>,
@@ -88,8 +88,9 @@ export const nudgeReturned = async (
 };
 
 /**
- * Watches the epoch beside the DNS record while this primary may be replaced unseen, and starts another pass when that
- * epoch names another Region. Two scheduled passes can be two minutes apart, and all writes in between would be lost.
+ * Polls the epoch that is stored next to the DNS record while this primary could be replaced undetected, and starts
+ * another pass when the epoch points to another Region. Two scheduled passes can be two minutes apart, and all writes
+ * in between would be lost.
  */
 export const awaitSuccessor = async (ports: ReconcilePorts, observation: Observation): Promise<void> => {
   const { here, name, datastore, readFrom } = observation;

@@ -18,7 +18,7 @@ import { ownInability, preferredInability } from '../inability.ts';
 import { withFailure } from '../memory.ts';
 import type { Observed, Pass, Readiness, ReconcilePorts } from '../pass.ts';
 
-/** Reads and assesses all that a pass decides on. */
+/** Reads and assesses everything that a pass needs for its decision. */
 export const observe = async (
   ports: ReconcilePorts,
   { settings, name, datastore, failing }: Pass,
@@ -50,8 +50,8 @@ export const observe = async (
 };
 
 /**
- * Asks the preferred Region whether it can take over, while nothing shows that clients are served. Runs read the answer
- * in the journal, so no run waits for this call.
+ * Queries whether the preferred Region can take over, while there is no evidence that clients can write. Runs read the
+ * response from the journal, so they never wait for this call.
  */
 const askPreferred = async (
   { functions }: ReconcilePorts,
@@ -60,26 +60,26 @@ const askPreferred = async (
   const { here, name, groups, readAt: now } = observation;
   const { preferred: region = here } = assessed.evidence;
   if (region === here || assessed.situation.availability.state === 'served') return undefined;
-  // Silence behind a broken link would prove nothing.
+  // A missing response during a network partition would prove nothing.
   const isDark = groups.get(region)?.outcome === 'dark';
   const answer = isDark ? undefined : await attemptOrUnknown(() => functions.inabilityIn(region, name));
   return preferredInability(answer, { memory, region, now });
 };
 
 /**
- * Adds a test write through the primary of the highest epoch, if this Region leads its own clients elsewhere. Nothing
- * else shows here whether the clients of the other Regions are served.
+ * Adds a test write to the primary with the highest epoch, if this Region points its own clients elsewhere. This Region
+ * has no other way to tell whether clients in the other Regions can write.
  */
 const withWriteToHighest = async (ports: ReconcilePorts, observation: Observation): Promise<Observation> => {
   const { here, name, datastore, published } = observation;
   const parameter = highestPublished(observation);
   const own = published.get(here);
-  // If nothing is published here yet, this pass copies the parameter.
+  // If this Region has not published anything yet, this pass copies the parameter.
   const isNew = own?.outcome === 'answered' && own.value === undefined;
   const isLedThere =
     parameter?.primaryRegion === here || parameter?.primaryRegion === valueIfAnswered(own)?.primaryRegion;
   if (parameter === undefined || isNew || isLedThere) return observation;
-  // The published endpoint will get our password, so the endpoint is confirmed first.
+  // The password will be sent to the published endpoint, so confirm the endpoint first.
   const confirmed = await attemptOrUnknown(() => confirmEndpoints(ports, { datastore, parameter }));
   if (confirmed.outcome !== 'answered') return observation;
   const touched = valueIfAnswered(
@@ -93,12 +93,12 @@ interface Input extends ReadinessInput {
   readonly memory: ReconcileMemory | undefined;
 }
 
-/** Checks at intervals whether the next failover would work, so that people learn of problems before it. */
+/** Periodically checks whether the next failover would work, so that problems are reported in advance. */
 const refreshReadiness = async (ports: ReconcilePorts, input: Input): Promise<Readiness> => {
   const { observation, memory, isServed } = input;
   const now = ports.clock.now();
   const known = { isTtlTooLong: false, obstacles: memory?.obstacles ?? [], checkedAt: memory?.checkedAheadAt };
-  // In an outage there is no time for this check. If nothing is published yet, this pass has to publish first.
+  // There is no time for this check during an outage. If nothing is published yet, this pass must publish first.
   const isCalm = isServed || wasTooSlow(observation);
   if (!isCalm || !publishedHere(observation)) return known;
   const due = checksDue(observation, memory);
@@ -107,15 +107,16 @@ const refreshReadiness = async (ports: ReconcilePorts, input: Input): Promise<Re
     checkReadiness(ports, { ...input, skipsDns: due === 'allButDns' }),
     keepFenceAwake(ports, observation.name),
   ]);
-  // Findings that are not paged are kept too, because `gdf ready` shows them.
+  // Findings that are not paged are also kept, because `gdf ready` shows them.
   return { isTtlTooLong, obstacles: findings, checkedAt: now.toISOString() };
 };
 
 /**
  * Lambda deactivates a function in a VPC after 14 idle days, and its next invocation fails. Only switchovers use
- * `FenceCache`, and they are rarer than that. https://docs.aws.amazon.com/lambda/latest/dg/configuration-vpc.html
+ * `FenceCache`, and they are usually less frequent than that.
+ * https://docs.aws.amazon.com/lambda/latest/dg/configuration-vpc.html
  */
 const keepFenceAwake = ({ functions, log }: ReconcilePorts, datastore: string): Promise<void> =>
   functions
     .warmFence(datastore)
-    .catch((error: unknown) => log.warn('FenceCache could not be kept awake', { datastore, reason: String(error) }));
+    .catch((error: unknown) => log.warn('could not keep FenceCache warm', { datastore, reason: String(error) }));

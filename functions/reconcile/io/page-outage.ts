@@ -8,19 +8,19 @@ import { dueOutagePage, nextOutage, recentEndPagedAt } from '../outage.ts';
 import { emptiedSince } from '../outage-over.ts';
 import type { Applied, Pass, ReconcilePorts } from '../pass.ts';
 
-/** What the pages about differences must know of the outage. */
+/** The outage state that difference pages depend on. */
 export interface OutageStatus {
-  /** When the outage began. Undefined if there is none now. */
+  /** When the outage began. Undefined if there is no current outage. */
   readonly since: string | undefined;
-  /** The page about its end is about to be sent. That page covers the differences that ended with the outage. */
+  /** The end-of-outage page is about to be sent. It also covers the differences that were resolved with the outage. */
   readonly isEndPending: boolean;
-  /** When its end was paged, if that was only some minutes ago. */
+  /** When the end of the outage was paged, if that was within the last few minutes. */
   readonly endPagedAt: string | undefined;
 }
 
 /**
- * Follows an outage from minute to minute, and pages what no run has paged: that clients cannot be shown to be served,
- * again while this lasts, once when it is over, and when the replaced Region is back.
+ * Tracks an outage from minute to minute and sends the pages that no run has sent: when there is no evidence that
+ * clients can write, as a reminder while that lasts, once when the outage ends, and when the replaced Region returns.
  */
 export const pageOutage = async (ports: ReconcilePorts, pass: Pass, applied: Applied): Promise<OutageStatus> => {
   const { name: datastore, incident } = applied.observation;
@@ -43,7 +43,7 @@ export const pageOutage = async (ports: ReconcilePorts, pass: Pass, applied: App
   };
 };
 
-/** Pages the result of a promotion whose own run could not. */
+/** Pages the result of a promotion whose run could not. */
 export const pageFinished = async (
   ports: ReconcilePorts,
   observation: Observation,
@@ -54,7 +54,7 @@ export const pageFinished = async (
   const page = finishedPage({ ...observation, dns }, intent, emptiedSince(observation, intent));
   const over = { datastore: observation.name, topic: 'over' } as const;
   if (intent.kind === 'switchover') {
-    // If people were paged that the run failed, or that clients cannot write, this page is the end of that too.
+    // If the failed run or an outage was already paged, this page also resolves it.
     const isOpen = outage !== undefined && outage.told.length > 0 && !wasEndPaged(outage);
     const sent = isOpen
       ? pageOnce(ports, { ...over, skipsDeduplication: true, page: () => page })
@@ -69,7 +69,7 @@ export const pageFinished = async (
     }).catch(logUnsent(ports));
 };
 
-/** Handles the failure of a page that must not fail the pass. */
+/** Logs a failed page that must not fail the pass. */
 export const logUnsent =
   ({ log }: Pick<ReconcilePorts, 'log'>) =>
   (error: unknown): void =>

@@ -15,7 +15,7 @@ import { isDnsCatchingUp } from '../outage-over.ts';
 import type { Applied, Paged, Pass, ReconcilePorts } from '../pass.ts';
 import type { OutageStatus } from './page-outage.ts';
 
-/** Stores what the pass saw, and hands its problems to the notifier. While nothing changes, nothing is written. */
+/** Stores the pass's observations and sends its problems to the notifier. Writes only if something changed. */
 export const pageProblems = async (
   ports: ReconcilePorts,
   pass: Paged & Pick<Pass, 'settings'>,
@@ -30,7 +30,7 @@ export const pageProblems = async (
     ports.log.warn('difference found', { datastore, reason: error ?? reason, detail });
     ports.meter.count(metrics.differenceFound, { [metrics.dimension]: datastore, Reason: error ?? reason });
   }
-  // A pass that has just published observed the time before that, when clients could not write yet.
+  // If this pass has just published, its observation dates from before clients could write.
   const isServed = availability.state === 'served' && !availability.misled?.includes(region);
   const place = { datastore, region, availability };
   const overPage = problemsOverPage({ datastore, region, clients: availability, about: ['Differences'] });
@@ -53,9 +53,9 @@ export const pageProblems = async (
 };
 
 /**
- * Pages once that the primary lost its keys, also after an outage: the page about its end wakes nobody. The other Regions
- * copy the loss, and leave the page to the primary's. Each notes it for the datastore's backups. Returns when such a loss
- * was last dealt with.
+ * Pages once when the primary has lost its keys, even after an outage, because the end-of-outage page does not open an
+ * incident. The other Regions replicate the loss and leave the page to the primary Region. Every Region records the
+ * loss for the datastore's backups. Returns when a loss was last handled.
  */
 export const pageEmptied = async (
   { journal, pager }: ReconcilePorts,
@@ -74,14 +74,14 @@ export const pageEmptied = async (
     if (loss) await note(loss);
     return readAt;
   }
-  // An old primary that came back empty is about to copy the new one, and clients have lost nothing by that.
+  // An old primary that came back empty is about to resync from the new one, so clients have not lost anything.
   const isInUse = evidence.roles.here === 'PRIMARY' && ['served', 'moving'].includes(situation.name);
   const { availability } = situation;
   if (!emptied || !isInUse) return applied.memory?.emptiedNotedAt;
   const isDue = availability.state === 'served' && !isEndPending;
   const [backups] = backupsAtStake(applied.settings, { datastore, ...emptied });
   const page = emptiedPage({ datastore, region, availability, ...emptied, backups, of: probe?.shards.length ?? 1 });
-  // Neither the page nor the note depends on the other. After a failure, the next pass repeats both.
+  // The page and the record are independent of each other. If either fails, the next pass repeats both.
   try {
     if (isDue) await pager.page(page);
   } finally {
@@ -90,7 +90,10 @@ export const pageEmptied = async (
   return isDue ? emptied.notedAt : applied.memory?.emptiedNotedAt;
 };
 
-/** Pages once that somebody else has moved the primary here. Returns when such a move was last dealt with. */
+/**
+ * Pages once when the primary was moved to this Region outside the orchestrator. Returns when such a move was last
+ * handled.
+ */
 export const pageAdopted = async (ports: ReconcilePorts, applied: Applied): Promise<number | undefined> => {
   const { name: datastore, here: region, readAt } = applied.observation;
   const { availability } = applied.assessed.situation;

@@ -27,14 +27,14 @@ import { logUnsent, pageFinished, pageOutage } from './page-outage.ts';
 import { pageAdopted, pageEmptied, pageProblems } from './page-problems.ts';
 
 /**
- * One pass over one observed datastore. It takes at most one action, and returns its kind, or the reason of a
- * difference. It is safe to repeat, and safe to stop at any point.
+ * Runs one pass over one observed datastore. It takes at most one action, and returns the action's kind or the reason
+ * for a difference. A pass is safe to repeat and safe to stop at any point.
  */
 export const reconcileDatastore = async (ports: ReconcilePorts, pass: Pass, observed: Observed): Promise<string> => {
   const action = planReconcile(observed);
   const applied = await apply(ports, pass, { ...observed, action });
   await page(ports, pass, applied);
-  // No run pages a promotion by somebody else. The next pass does, once it has seen clients served.
+  // No run pages an external promotion. The next pass does, once it has confirmed that clients can write.
   if (action.kind === 'adopt' && applied.hasPublished && !pass.follows)
     await nudge(ports, { regions: [pass.settings.region], follow: true, datastore: pass.name });
   await awaitRegions(ports, pass, observed);
@@ -76,7 +76,7 @@ const apply = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Promi
   };
 };
 
-/** Notes on the claim and on the intent what later decisions must know of this pass. */
+/** Records this pass's findings on the lock and the intent, for later decisions. */
 const noteFindings = async ({ journal, clock }: ReconcilePorts, planned: Planned): Promise<void> => {
   const { name, incident } = planned.observation;
   const now = clock.now();
@@ -86,9 +86,9 @@ const noteFindings = async ({ journal, clock }: ReconcilePorts, planned: Planned
 };
 
 interface Settlement {
-  /** The difference that remains: why the action was not applied, or a reminder. */
+  /** The remaining difference: the reason that the action was not applied, or a reminder. */
   readonly left: Problem | undefined;
-  /** What the action has repaired, and people must hear of. */
+  /** The problems that the action repaired but that must still be reported. */
   readonly repaired?: readonly Problem[];
 }
 
@@ -99,29 +99,29 @@ const settle = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Prom
   try {
     const undone = await applyAction(ports, { ...planned, action, pass });
     if (undone !== undefined) return { left: forbiddenDifference(observation, { kind: action.kind, undone }) };
-    // If `JournalBehind` was paged, its end is paged like that of any other difference.
+    // If `JournalBehind` was paged, its resolution is paged like any other difference's.
     if (action.kind === 'adopt' && action.recovered !== undefined && !lastPagedAt(memory, 'JournalBehind'))
       await ports.pager.page(recoveredPage(observation, action.recovered)).catch(logUnsent(ports));
-    // If the intent was published before, people were paged then, and only the parameter was lost since.
+    // If the intent was published before, it was paged at the time, and only the parameter has been lost since.
     if (action.kind === 'finish' && !observation.incident.intent?.publishedAt) await pageFinished(ports, observation);
     const notice = action.kind === 'settled' ? action.notice : undefined;
     return { left: notice && noticeDifference(observation, notice), repaired: movedRecord(planned) };
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     const left = failedDifference(observation, error);
-    if (!left) ports.log.info('left to the next pass', { datastore: pass.name, reason: String(error) });
+    if (!left) ports.log.info('deferred to the next pass', { datastore: pass.name, reason: String(error) });
     return { left };
   }
 };
 
 interface Settled extends Planned {
-  /** What the pass could not settle. */
+  /** The problem that the pass could not resolve. */
   readonly unsettled: Problem | undefined;
 }
 
 /**
- * Keeps the flag of `dns.takeover` right, and notes which clients of DNS follow what the pass has just changed. Call it
- * after the parameter is written and a due run is started, so that S3 delays neither. Never rejects.
+ * Keeps the `dns.takeover` flag correct, and records which DNS clients are about to pick up the pass's changes. Call it
+ * after writing the parameter and starting any due run, so that S3 cannot delay either. Never rejects.
  */
 const followDns = async (ports: ReconcilePorts, pass: Pass, settled: Settled): Promise<Settled> => {
   const { observation, assessed, action, unsettled } = settled;
@@ -157,7 +157,10 @@ const page = async (ports: ReconcilePorts, pass: Pass, applied: Applied): Promis
   await closeDeadRun(ports, pass, applied);
 };
 
-/** A pass that one of these waits has started skips them all. Two Regions that wait for each other would never stop. */
+/**
+ * A pass that was started by one of these waits skips all of them. Otherwise, two Regions that wait for each other
+ * would never stop.
+ */
 const awaitRegions = async (ports: ReconcilePorts, { follows }: Pass, observed: Observed): Promise<void> => {
   if (follows) return;
   await awaitPromotion(ports, observed);
@@ -165,7 +168,7 @@ const awaitRegions = async (ports: ReconcilePorts, { follows }: Pass, observed: 
   await awaitSuccessor(ports, observed.observation);
 };
 
-/** Starts a failover run if one is due, and returns what to remember of the runs. */
+/** Starts a failover run if one is due, and returns the retry state to store. */
 const startIfDown = async (ports: ReconcilePorts, observed: Observed): Promise<Retrigger> => {
   const { start, memory } = planRetrigger(observed, ports.clock.now());
   if (start && memory.downSince)
@@ -178,7 +181,7 @@ const startIfDown = async (ports: ReconcilePorts, observed: Observed): Promise<R
   return memory;
 };
 
-/** Frees the claim of a dead run, if it is unchanged. If the run died after it had published, this sends its page. */
+/** Releases a dead run's lock if it has not changed. If the run died after publishing, also sends its page. */
 const closeDeadRun = async (
   ports: ReconcilePorts,
   pass: Pass,

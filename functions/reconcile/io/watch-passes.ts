@@ -9,8 +9,9 @@ import { ageOf, dateOf, minuteMs } from '../../shared/time.ts';
 import type { Subject } from '../../state/observation.ts';
 
 /*
- * A `Reconcile` that is not scheduled, throttled or deleted has no errors, so no alarm shows it. Therefore it notes in the
- * journal that it runs, and `Probe` pages if the notes stop. The next pass pages the end, as for any other problem.
+ * A `Reconcile` function that is unscheduled, throttled or deleted produces no errors, so no alarm detects it. It
+ * therefore records its passes in the journal, and `Probe` pages if the records stop. The next pass pages the
+ * resolution, as for any other problem.
  */
 
 type Used = Pick<Ports, 'clock' | 'journal' | 'log' | 'pager'>;
@@ -18,13 +19,13 @@ type Used = Pick<Ports, 'clock' | 'journal' | 'log' | 'pager'>;
 type Watched = Subject & { readonly deployment: Deployment };
 
 const notes = { ran: 'reconcile ran', missed: 'reconcile missed' } as const;
-/** Each note is a billed write, so only every third pass makes one. */
+/** Each record is a billed write, so only every third pass writes one. */
 const noteEveryMs = 2.5 * minuteMs;
 const overdueMs = 5 * minuteMs;
-/** `Probe` counts its own minutes, because the note is also old when the whole Region has been away. */
+/** `Probe` counts its own invocations, because the record is also old after the whole Region has been down. */
 const maxMisses = 3;
 
-/** For `Reconcile`, with each pass. Never rejects. */
+/** Called by `Reconcile` in every pass. Never rejects. */
 export const notePass = async ({ clock, journal, log }: Used, datastore: string): Promise<void> => {
   try {
     const [now, last] = [clock.now(), await journal.readNote(datastore, notes.ran)];
@@ -35,7 +36,7 @@ export const notePass = async ({ clock, journal, log }: Used, datastore: string)
   }
 };
 
-/** For `Probe`, once a minute. Never rejects. */
+/** Called by `Probe` once a minute. Never rejects. */
 export const watchPasses = async (ports: Used, subject: Watched): Promise<void> => {
   const { clock, journal, log } = ports;
   const { here, name } = subject;
@@ -44,13 +45,13 @@ export const watchPasses = async (ports: Used, subject: Watched): Promise<void> 
     if (ranAt !== undefined && ageOf(ranAt, clock.now().getTime()) < overdueMs) return;
     if ((await countMiss(ports, { name, ranAt })) <= maxMisses) return;
     const when = ranAt === undefined ? 'yet' : `since ${dateOf(ranAt)}`;
-    await pageStop(ports, subject, `Reconcile in ${here} has noted no pass in the journal ${when}`);
+    await pageStop(ports, subject, `Reconcile in ${here} has not recorded a pass in the journal ${when}`);
   } catch (error) {
-    log.warn('Reconcile not watched', { datastore: name, reason: messageOf(error) });
+    log.warn('could not check whether Reconcile is running', { datastore: name, reason: messageOf(error) });
   }
 };
 
-/** Resolves to how often `Probe` has now found this same note overdue. */
+/** Resolves to the number of times that `Probe` has found this record overdue. */
 const countMiss = async (
   { journal }: Used,
   { name, ranAt = 'never' }: { readonly name: string; readonly ranAt: string | undefined },
@@ -61,7 +62,10 @@ const countMiss = async (
   return count;
 };
 
-/** Changes only its own entry in the notifier's memory: nothing shows that the other problems are over. */
+/**
+ * Changes only its own entry in the notifier's state, because there is no evidence that the other problems are
+ * resolved.
+ */
 const pageStop = async (
   ports: Used,
   { here: region, name: datastore, deployment }: Watched,
@@ -72,13 +76,13 @@ const pageStop = async (
   // A first deployment may create `Probe` many minutes before `Reconcile`.
   if (!stored) return;
   const isOwn = ({ reason }: Standing): boolean => reason === 'ReconcileStopped';
-  const howToSee = print(deployment, advice`run ${gdf(`status ${datastore}`)} to see it`);
+  const howToSee = print(deployment, advice`run ${gdf(`status ${datastore}`)} to check`);
   const availability = { state: 'unknown', detail: howToSee } as const;
   await notifyProblems(ports, {
     found: [{ reason: 'ReconcileStopped', detail } as const],
     standing: stored.standing?.filter(isOwn),
     remember: async (own) => {
-      // `Reconcile` may have come back while the page was sent.
+      // `Reconcile` may have resumed while the page was being sent.
       const { standing = [], ...rest } = (await journal.readReconcile(datastore)) ?? stored;
       await journal.writeReconcile({ ...rest, standing: [...standing.filter((one) => !isOwn(one)), ...own] });
     },
