@@ -7,47 +7,50 @@ import type { Restoration } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
 import { isEndpointOf } from '../shared/host.ts';
 
-/** The names of backups and of their files. A request can choose the time in a name, so names order nothing. */
-
 /**
- * For example `catalog-202612222004`. ElastiCache's snapshot has this name, and the names of all files begin with it.
+ * The names of backups and their files. A request can choose the timestamp in a name, so names are never used for
+ * ordering.
  */
+
+/** For example, `catalog-202612222004`. The ElastiCache snapshot has this name, and all file names begin with it. */
 export const backupName = (cache: string, at: Date): string =>
   `${cache}-${at.toISOString().slice(0, 16).replace(/\D/g, '')}`;
 
 export const manifestKey = (backup: string): string => `${backup}.json`;
 
 /**
- * What follows the name of a backup in the keys of its files. ElastiCache adds a suffix for each shard of a cluster. One
- * export of a serverless cache was seen to put them into a folder, and AWS documents no layout for it.
+ * The part of a file's key after the backup name. ElastiCache adds a suffix for each shard. One export of a serverless
+ * cache put the files in a folder, and AWS does not document the layout for serverless caches.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-exporting.html
  */
 const ofFile = /^((-[\w-]+)?\.rdb|\.json|\/.*)$/;
 
-/** The data files of a backup among all files in its bucket, in the order of the shards. */
+/** Selects a backup's data files from all the files in its bucket, in shard order. */
 export const filesOf = <File extends { readonly key: string }>(backup: string, files: readonly File[]): File[] =>
   files
     .filter(({ key }) => key.startsWith(backup) && ofFile.test(key.slice(backup.length)) && key.endsWith('.rdb'))
     .sort((a, b) => a.key.localeCompare(b.key));
 
-/** The backup that a file belongs to. Undefined if the file belongs to another cache, or is no backup file. */
+/**
+ * Returns the backup that a file belongs to. Undefined if the file belongs to another cache or is not a backup file.
+ */
 export const backupOf = (cache: string, key: string): string | undefined => {
   const [, time, rest = ''] = (key.startsWith(cache) && /^(-\d{12})(.*)$/.exec(key.slice(cache.length))) || [];
   return ofFile.test(rest) ? `${cache}${time}` : undefined;
 };
 
 /**
- * The configured cache with that name. The name comes from outside, so inherited members such as `constructor` must not
- * match.
+ * Returns the configured cache with the given name. The name is external input, so inherited members such as
+ * `constructor` must not match.
  */
 export const cacheOf = ({ backups = {} }: Config, name: string): BackedUpCache => {
   const cache = Object.hasOwn(backups, name) ? backups[name] : undefined;
   if (cache) return cache;
   const known = Object.keys(backups).join(', ') || 'none';
-  throw new UnknownDatastore(`no cache under backups is called ${JSON.stringify(name)}; configured: ${known}`);
+  throw new UnknownDatastore(`no cache under backups is named ${JSON.stringify(name)}; configured: ${known}`);
 };
 
-/** The id that `replicationGroups` has for a Region. */
+/** Returns a Region's cluster ID from `replicationGroups`. */
 export const clusterIn = ({ replicationGroups }: BackedUpCache, region: string): string => {
   const id = replicationGroups[region];
   if (id !== undefined) return id;
@@ -57,18 +60,18 @@ export const clusterIn = ({ replicationGroups }: BackedUpCache, region: string):
 };
 
 /**
- * Whether a host is ElastiCache's endpoint of one of a cache's configured clusters. The id is its first label, or
- * follows `master` or `clustercfg`. This needs no answer from a lost Region.
+ * Whether a host is the ElastiCache endpoint of one of a cache's configured clusters. The ID is the first DNS label, or
+ * follows `master` or `clustercfg`, so this works without calling a lost Region.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Endpoints.html
  */
 export const isHostOf = (cache: WithClusters, host: string): boolean =>
   clustersOf(cache).some(({ id }) => isEndpointOf(id, host));
 
-/** The backed-up caches that run or can be restored in a Region, with their names. */
+/** Lists the backed-up caches that run or can be restored in a Region, with their names. */
 export const cachesIn = ({ backups = {} }: Config, region: string): [string, BackedUpCache][] =>
   Object.entries(backups).filter(([, { replicationGroups }]) => Object.hasOwn(replicationGroups, region));
 
-/** The cluster on which a run works. A payload can choose only among the configured ids. */
+/** Returns the cluster that a run works on. A payload can only choose one of the configured IDs. */
 export const clusterOfRun = (
   { config, region }: Pick<Settings, 'config' | 'region'>,
   { cache: name, test, replicationGroupId }: Pick<Restoration, 'cache' | 'test' | 'replicationGroupId'>,
@@ -79,13 +82,13 @@ export const clusterOfRun = (
 };
 
 /**
- * Whether a cluster serves clients, by its status. While ElastiCache makes a snapshot, a cluster goes on serving. That
- * can take hours, happens every day, and may begin right after the cluster was created.
+ * Whether a cluster's status means that it can serve clients. A cluster keeps serving while ElastiCache takes a
+ * snapshot, which happens daily, can take hours, and may begin right after the cluster is created.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups.html#backups-constraints
  */
 export const isUsable = (status: string | undefined): boolean => status === 'available' || status === 'snapshotting';
 
-/** A cache under `backups`, and the Region that looks at it. */
+/** A cache under `backups`, together with the local Region. */
 export interface CacheHere {
   readonly here: Region;
   readonly name: string;

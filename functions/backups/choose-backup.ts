@@ -5,15 +5,15 @@ import type { Manifest } from '../contract/manifest.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { dateOf, dayMs } from '../shared/time.ts';
 
-/** A backup that was found in a bucket of this Region. */
+/** A backup found in one of this Region's buckets. */
 export interface FoundBackup {
   readonly name: string;
   readonly bucket: string;
   /** The keys of all its files, including the manifest. */
   readonly keys: readonly string[];
   /**
-   * The time of its data by ElastiCache, as Unix time in milliseconds. Without a manifest, when S3 got its last file.
-   * No request can choose either.
+   * The time of its data according to ElastiCache, as Unix time in milliseconds. Without a manifest, the time when S3
+   * received its last file. A request cannot influence either.
    */
   readonly at: number;
   /**
@@ -22,13 +22,16 @@ export interface FoundBackup {
    */
   readonly manifest: Manifest | undefined;
   /**
-   * Files that the manifest names, but that are absent or were replaced. A manifest that cannot be parsed is listed
-   * here too.
+   * Files that the manifest lists but that are missing or were replaced. A manifest that cannot be parsed is also
+   * listed here.
    */
   readonly missing: readonly string[];
-  /** It is of a Global Datastore. No client follows a parameter under the backup's cache, even if there is one. */
+  /**
+   * The backup comes from a Global Datastore. No client follows a parameter under this cache's name, even if one
+   * exists.
+   */
   readonly isOfDatastore?: boolean;
-  /** The restore by which people went back to this backup, or to an older one. */
+  /** The restore that rolled back to this backup or to an older one. */
   readonly rollback?: UsedRestore;
 }
 
@@ -43,8 +46,8 @@ export const isComplete = (backup: FoundBackup): backup is CompleteBackup =>
 const newestFirst = (a: FoundBackup, b: FoundBackup): number => b.at - a.at;
 
 /**
- * Puts in doubt what a cluster backed up after its clients had left. A Region that is cut off does not learn of the
- * move, so its old data would make the newest backup. `inUse` is the published parameter.
+ * Marks backups as suspect if a cluster created them after its clients had left. A partitioned Region does not learn of
+ * the cutover, so its stale data would otherwise become the latest backup. `inUse` is the published parameter.
  */
 export const doubtingLeftClusters = (
   found: readonly FoundBackup[],
@@ -56,13 +59,13 @@ export const doubtingLeftClusters = (
     const { primaryRegion, promotedAt } = inUse;
     if (!manifest || manifest.region === primaryRegion || promotedAt === undefined || at <= Date.parse(promotedAt))
       return backup;
-    const doubt = `it is of the cluster in ${manifest.region}, and clients have used ${primaryRegion} since ${dateOf(promotedAt)}`;
+    const doubt = `it comes from the cluster in ${manifest.region}, but clients have used ${primaryRegion} since ${dateOf(promotedAt)}`;
     return { ...backup, manifest: { ...manifest, doubt } };
   });
 
 /**
- * Puts in doubt the backups that people passed over when they gave clients an older one, or an empty cache. The backup
- * that they chose is beyond doubt. For each backup, their last decision counts.
+ * Marks backups as suspect if an operator skipped them in favour of an older backup or an empty cache. The backup that
+ * the operator chose is never suspect. For each backup, the most recent decision applies.
  */
 export const doubtingPassedOver = (
   found: readonly FoundBackup[],
@@ -78,38 +81,42 @@ export const doubtingPassedOver = (
     if (!last) return backup;
     if (last.dataFrom === manifest.dataFrom) return { ...backup, manifest, ...(last.isRollback && { rollback: last }) };
     const got = last.backup === emptyOrigin ? 'an empty cache' : `the older backup ${last.backup}`;
-    const doubt = own ?? `clients got ${got} on ${dateOf(last.usedAt)}`;
+    const doubt = own ?? `clients were moved to ${got} on ${dateOf(last.usedAt)}`;
     return { ...backup, manifest: { ...manifest, doubt }, rollback: last };
   });
 
-/** The backup that is restored if people name none: the newest complete backup without a `doubt`. */
+/** Returns the backup that is restored by default: the latest complete backup that is not suspect. */
 export const newestBackup = (found: readonly FoundBackup[]): CompleteBackup | undefined =>
   found
     .filter(isComplete)
     .filter(({ manifest }) => manifest.doubt === undefined)
     .sort(newestFirst)[0];
 
-/** The backup to restore, or why there is none. */
+/** Returns the backup to restore, or the reason that there is none. */
 export const chooseBackup = (
   found: readonly FoundBackup[],
   asked: string | undefined,
 ): CompleteBackup | { readonly none: string } => {
   if (asked === undefined)
     return (
-      newestBackup(found) ?? { none: `there is no complete backup here${found.length > 0 ? `: ${whyNot(found)}` : ''}` }
+      newestBackup(found) ?? {
+        none: `there is no complete backup in this Region${found.length > 0 ? `: ${whyNot(found)}` : ''}`,
+      }
     );
-  // In the minute of a move, both Regions may make a backup of the same name.
+  // During the minute of a cutover, both Regions may create a backup with the same name.
   const named = found.filter(({ name }) => name === asked).sort(newestFirst);
   const names = found.map(({ name }) => name).sort();
   return (
     named.find(isComplete) ?? {
       none:
-        named.length > 0 ? whyNot(named) : `there is no backup ${asked} here; there are: ${names.join(', ') || 'none'}`,
+        named.length > 0
+          ? whyNot(named)
+          : `there is no backup ${asked} in this Region; available backups: ${names.join(', ') || 'none'}`,
     }
   );
 };
 
-/** Why the backups that are newer than the chosen one were not chosen. Undefined if there are none. */
+/** Explains why backups newer than the chosen one were skipped. Undefined if there are none. */
 export const whyNoNewer = (found: readonly FoundBackup[], chosen: FoundBackup): string | undefined => {
   const newer = found.filter(({ at }) => at > chosen.at);
   return newer.length > 0 ? whyNot(newer) : undefined;
@@ -122,23 +129,23 @@ const whyNot = (found: readonly FoundBackup[]): string =>
     .map(({ name, manifest, missing }) => {
       if (!manifest) return `${name} has ${missing.length > 0 ? 'a manifest that cannot be read' : 'no manifest yet'}`;
       return missing.length > 0
-        ? `${name} lacks ${missing.join(', ')}`
-        : `${name} is in doubt: ${manifest.doubt} (its data is of ${dateOf(manifest.dataFrom)})`;
+        ? `${name} is missing ${missing.join(', ')}`
+        : `${name} is suspect: ${manifest.doubt} (its data is from ${dateOf(manifest.dataFrom)})`;
     })
     .join('; ');
 
 /**
- * If all nodes fail, they come back empty, and the empty cache is then backed up like any other. So a backup with fewer
- * than half the keys of its predecessor is in doubt: it is kept, but restored only if people name it.
+ * If all nodes fail, they come back empty, and the empty cache is backed up like any other. A backup with fewer than
+ * half the keys of its predecessor is therefore suspect: it is kept, but restored only if requested by name.
  */
 export const doubtAbout = (keys: number | undefined, before: Manifest | undefined): string | undefined =>
   keys === undefined || before?.keys === undefined || keys * 2 >= before.keys
     ? undefined
-    : `it has ${keys} keys, and ${before.backup} had ${before.keys}`;
+    : `it has ${keys} keys, but ${before.backup} had ${before.keys}`;
 
 /**
- * The same by the size of the files. Nodes that just failed cannot be counted, and a cache may lose its data after it
- * was counted.
+ * Like `checkKeyCountDrop`, but based on file size. Keys cannot be counted on nodes that have just failed, and a cache
+ * may lose its data after the count.
  */
 export const whyTooSmall = (
   backup: Pick<Manifest, 'shards'>,
@@ -146,15 +153,15 @@ export const whyTooSmall = (
 ): string | undefined =>
   before === undefined || bytesOf(backup) * 10 >= bytesOf(before)
     ? undefined
-    : `it has ${bytesOf(backup)} bytes, and ${before.backup} had ${bytesOf(before)}`;
+    : `it has ${bytesOf(backup)} bytes, but ${before.backup} had ${bytesOf(before)}`;
 
 export const bytesOf = ({ shards }: Pick<Manifest, 'shards'>): number =>
   shards.reduce((sum, { bytes }) => sum + bytes, 0);
 
 /**
- * The backups that may be deleted because newer ones replace them. `keep` counts backups with and without a `doubt`
- * separately. An unfinished backup never replaces an older one. None that is younger than `keep` × `every` is deleted:
- * otherwise a few backups by hand, of data that is damaged already, would push all good ones out.
+ * Lists the backups that may be deleted because newer ones replace them. `keep` counts good and suspect backups
+ * separately, and an unfinished backup never replaces an older one. Backups younger than `keep` × `every` are never
+ * deleted, because a few manual backups of already corrupted data would otherwise push out all the good ones.
  */
 export const needlessBackups = (
   found: readonly FoundBackup[],

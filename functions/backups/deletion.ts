@@ -3,11 +3,16 @@ import type { Cluster } from '../contract/backup-clusters.ts';
 import type { Kind } from '../contract/backups.ts';
 import { backupName } from './catalog.ts';
 
-/** The commands with which people delete a cluster. ElastiCache has other ones for each kind. */
+/**
+ * The commands that an operator runs to delete a cluster. ElastiCache has different commands for each kind of cluster.
+ */
 
 export type OfKind = Cluster & { readonly kind: Kind | undefined };
 
-/** The words of the AWS CLI. It cannot wait for a serverless cache, so people ask until the cache is not found. */
+/**
+ * The AWS CLI terms for each kind. The CLI has no waiter for serverless caches, so the operator polls until the cache
+ * is not found.
+ */
 const words = {
   group: {
     noun: 'replication-group',
@@ -39,21 +44,21 @@ const deletion = (cluster: OfKind): string => commandOn(cluster, `delete-${words
 export const deletionOf = (cluster: OfKind): AwsCommand => aws(deletion(cluster));
 
 /**
- * The same with a final snapshot, for a cluster that holds what clients wrote. A snapshot's name has at most 40
- * characters, and no two hyphens in a row.
+ * The delete command with a final snapshot, for a cluster that contains client data. A snapshot name has at most 40
+ * characters and no consecutive hyphens.
  */
 export const deletionWithSnapshot = (cluster: OfKind, now: Date): AwsCommand => {
   const snapshot = backupName(`final-${cluster.id}`.slice(0, 27).replace(/-$/, ''), now);
   return aws(`${deletion(cluster)} ${wordsOf(cluster).snapshot} ${snapshot}`);
 };
 
-/** How people learn that a deletion has ended. `how` is a sentence without its full stop. */
+/** Tells the operator how to wait for a deletion to finish. `how` is a sentence without its full stop. */
 export const awaitDeletion = (cluster: OfKind): { readonly how: string; readonly command: AwsCommand } => {
   const { wait } = wordsOf(cluster);
   return {
     how: wait.startsWith('wait')
-      ? 'If this command gives up, repeat it'
-      : 'Repeat this command until it finds no cache',
+      ? 'If this command times out, run it again'
+      : 'Repeat this command until the cache is not found',
     command: aws(commandOn(cluster, wait)),
   };
 };

@@ -5,12 +5,12 @@ import type { Settings } from '../contract/settings.ts';
 import type { CacheHere } from './catalog.ts';
 import { cacheOf } from './catalog.ts';
 
-/** An entry under `backups`, as one Region sees it. */
+/** An entry under `backups`, from one Region's point of view. */
 export type Subject = (CacheHere & { readonly kind: 'cache' }) | Copy;
 
 /**
- * The backups of a Global Datastore. Clients follow that datastore, so a copy has no clients and no outage. A release up
- * to 0.3.0 may have published a parameter for it, which means nothing.
+ * The backups of a Global Datastore. Clients follow the datastore, so a copy has no clients and no outages. Releases up
+ * to 0.3.0 may have published a parameter for it, which is ignored.
  */
 interface Copy extends CacheHere {
   readonly kind: 'copy';
@@ -25,7 +25,7 @@ export const subjectOf = ({ config, region: here }: Pick<Settings, 'config' | 'r
     : { kind: 'copy', here, name, cache, datastore };
 };
 
-/** The configured datastore to which a cluster belongs. After a separation, ElastiCache no longer says so. */
+/** Finds the configured datastore that a cluster belongs to. After a separation, ElastiCache no longer reports that. */
 export const datastoreWith = (
   { datastores }: Config,
   { region, id }: { readonly region: Region; readonly id: string },

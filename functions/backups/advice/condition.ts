@@ -4,7 +4,10 @@ import type { CacheAvailability } from '../watch/observation.ts';
 
 export type Condition = InUse['condition'];
 
-/** Why writes fail. A cluster with a lost shard answers CLUSTERDOWN, so that answer does not show that it has its data. */
+/**
+ * Classifies why writes fail. A cluster with a lost shard returns CLUSTERDOWN, so that response does not prove that it
+ * still has its data.
+ */
 export const conditionOf = ({
   state,
   refusal,
@@ -17,16 +20,16 @@ export const conditionOf = ({
   return isRegionSilent ? 'unseen' : 'unknown';
 };
 
-/** The verdict on the cluster of a Region, by a test write. */
+/** Returns the verdict on a Region's cluster, based on a test write. */
 export const inUseOf = (region: Region, availability: CacheAvailability): InUse => {
   const { detail, refusal } = availability;
   const condition = conditionOf(availability);
   return { region, condition, detail, ...(condition === 'refusing' && { refusal }) };
 };
 
-/** A cache that answers has its data. A backup could only be older. */
+/** A cache that responds still has its data, and any backup would be older. */
 export const hasItsData = (condition: Condition | undefined): boolean =>
   condition === 'served' || condition === 'refusing';
 
-/** Whether a restore may take the clients of a cluster in this condition without asking people. */
+/** Whether a restore may move clients away from a cluster in this condition without confirmation. */
 export const isGone = (condition: Condition): boolean => condition === 'dead' || condition === 'unseen';

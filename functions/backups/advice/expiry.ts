@@ -2,32 +2,38 @@ import type { Contents } from '../../contract/backup-run.ts';
 import { intervalMs } from '../../contract/backups.ts';
 import { type Bound, boundAt, isMostlyExpired } from '../contents.ts';
 
-/** What pages, runs and gdf say about the keys of a backup that expire. */
+/** The wording that pages, runs and gdf use for expiring keys in a backup. */
 
-/** The share is rounded up, so that it stays a bound. */
+/** The percentage is rounded up, so that it remains an upper bound. */
 export const boundText = ({ atMost, keys }: Bound): string =>
   `at most ${atMost} ${atMost === 1 ? 'key' : 'keys'}${atMost < keys ? ` of ${keys} (${Math.ceil((100 * atMost) / keys)} %)` : ''}`;
 
 interface Schedule {
   readonly every: string;
-  /** The backups are of a Global Datastore. */
+  /** The backups come from a Global Datastore. */
   readonly isCopy: boolean;
 }
 
-/** A warning and its remedy, if most keys of a backup expire before the next one is made. Otherwise nothing. */
+/**
+ * Returns a warning and its remedy if most of a backup's keys expire before the next backup. Otherwise returns an empty
+ * list.
+ */
 export const expiryWarning = (contents: Contents | undefined, { every, isCopy }: Schedule): readonly string[] => {
   const bound = contents && boundAt(contents, intervalMs(every));
   if (!bound || !isMostlyExpired(bound)) return [];
   return [
-    `Most keys expire between backups (every: '${every}'). Just before the next one, a restore brings back ${boundText(bound)}.`,
+    `Most keys expire between backups (every: '${every}'). Just before the next backup, a restore brings back ${boundText(bound)}.`,
     remedyFor(Number(contents.averageTtlMs), isCopy),
   ];
 };
 
-/** Each of these that is shorter than a day divides it, as the setting `at` requires. */
+/** Each interval shorter than a day divides a day evenly, as the `at` setting requires. */
 const intervals: readonly string[] = ['7d', '1d', '12h', '6h', '4h', '2h'];
 
-/** The bound is still a half at twice the average. But if all keys got the same time to live, none is left by then. */
+/**
+ * At twice the average TTL, the upper bound is still half of the keys. If all keys have the same TTL, however, none is
+ * left by then.
+ */
 const remedyFor = (averageTtlMs: number, isCopy: boolean): string => {
   const shorter = intervals.find((every) => intervalMs(every) <= averageTtlMs);
   if (shorter) return `To restore more keys, set every to '${shorter}' or less.`;

@@ -5,27 +5,27 @@ import { isUsable } from '../catalog.ts';
 import type { Condition } from './condition.ts';
 
 /**
- * What is known of a cache that takes no writes. The refuge is the Region that clients do not use. No member is
- * optional, so the compiler finds a source that forgets a fact.
+ * The known facts about a cache that does not accept writes. `refuge` is the restore target. No member is optional, so
+ * the compiler catches a caller that omits a fact.
  */
 export interface CacheOutage {
   readonly condition: Condition;
-  /** A restore of the cache is under way, in either Region. */
+  /** A restore of the cache is in progress in either Region. */
   readonly isRestoring: boolean;
-  /** Somebody has just stopped a restore that can end the outage. */
+  /** Someone has just stopped a restore that could end the outage. */
   readonly isStopped: boolean;
-  /** The cluster in use, and whether its own Region has settings for a restore. */
+  /** The active cluster, and whether its Region has restore settings. */
   readonly used: CallResult<ClusterView | undefined> | undefined;
   readonly isReplaceable: boolean;
-  /** Undefined if the refuge could not be read. */
+  /** The restore target. Undefined if it could not be read. */
   readonly refuge: Refuge | undefined;
 }
 
 interface Refuge {
-  /** The status of the cache's cluster there, if it exists. */
+  /** The status of the target cluster, if it exists. */
   readonly status: string | undefined;
   readonly isConfigured: boolean;
-  /** A check has found that a restore there would fail. */
+  /** A check has found that a restore in that Region would fail. */
   readonly isHindered: boolean;
 }
 
@@ -42,7 +42,7 @@ export type CacheStep =
   | 'CorrectFindings'
   | 'Restore';
 
-/** The one next step in an outage, for pages and gdf. A restore loses writes, so it comes last. */
+/** Returns the single next step in an outage, for pages and gdf. A restore loses writes, so it is the last option. */
 export const nextCacheStep = ({
   condition,
   isRestoring,
@@ -51,13 +51,13 @@ export const nextCacheStep = ({
   isReplaceable,
   refuge,
 }: CacheOutage): CacheStep => {
-  // No run moves these clients, so waiting for one would not help.
+  // No run moves these clients, so waiting for a run would not help.
   if (condition === 'refusing') return 'EndRefusal';
   if (isRestoring) return 'AwaitRun';
   if (isStopped) return 'ResumeRestore';
-  // That cluster gets the clients, with or without a run.
+  // Clients will use that cluster, with or without a run.
   if (valueIfAnswered(used)?.status === 'creating') return 'AwaitCluster';
-  // A rollback begins with a deletion.
+  // A rollback begins by deleting the cluster.
   if (isDeleted(used) && isReplaceable && refuge?.status === undefined) return 'ChooseBackup';
   if (!refuge) return 'ReadRefuge';
   if (refuge.status === 'creating') return 'ResumeRestore';
@@ -67,13 +67,13 @@ export const nextCacheStep = ({
   return refuge.isHindered ? 'CorrectFindings' : 'Restore';
 };
 
-/** ElastiCache says that it is deleting the cluster, or has none with that id. */
+/** Whether ElastiCache reports that the cluster is being deleted or does not exist. */
 export const isDeleted = (cluster: CacheOutage['used']): boolean =>
   cluster?.outcome === 'answered' && (cluster.value?.status ?? 'deleting') === 'deleting';
 
 /**
- * No run continues with a cluster that has failed or is being deleted. A move within the Region of the clients needs a
- * second cluster there. Otherwise it leads to the one that has failed.
+ * A run cannot resume with a cluster that has failed or is being deleted. A cutover within the clients' Region needs a
+ * second cluster there, or it would point to the failed one.
  */
 export const isWorthResuming = (
   stopped: RestoreExecution | undefined,
@@ -86,7 +86,7 @@ export const isWorthResuming = (
   !(refuge.region === stopped.region && isDoomed(refuge.status)) &&
   (!stopped.asked.existing || stopped.region !== published || (refuge.region === published && isUsable(refuge.status)));
 
-/** A stopped restore has nothing left to do if clients have moved since it began, by that run or by a later one. */
+/** A stopped restore is obsolete if clients have been moved since it began, by that run or a later one. */
 export const unlessSuperseded = (
   stopped: RestoreExecution | undefined,
   movedAt: string | undefined,

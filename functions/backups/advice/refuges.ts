@@ -7,20 +7,23 @@ import { refugeOf } from '../checks/refuge.ts';
 import { besideOf } from '../clusters.ts';
 import type { Condition } from './condition.ts';
 
-/** Where a restore would create its cluster. Pages and gdf look there before they advise one. */
+/**
+ * Restore targets: the places where a restore would create its cluster. Pages and gdf check them before they recommend
+ * a restore.
+ */
 
-/** A cluster, and what ElastiCache says of it. */
+/** A cluster and its description from ElastiCache. */
 export interface SeenCluster extends Cluster {
   readonly found: CallResult<ClusterView | undefined>;
 }
 
-/** The clusters of the Region that clients do not use. */
+/** Lists the clusters in the Region that clients do not use. */
 export const abroadOf = (cache: BackedUpCache, inUse: Pick<Cluster, 'region'>): readonly Cluster[] => {
   const region = refugeOf(cache, inUse.region);
   return idsIn(cache, region).map((id) => ({ region, id }));
 };
 
-/** With a spare, a cache stays in the Region of its clients while that Region answers. */
+/** Lists the restore targets. A cache with a spare stays in its clients' Region as long as that Region responds. */
 export const refugesOf = (
   cache: BackedUpCache,
   inUse: Cluster & { readonly condition: Condition },
@@ -34,6 +37,6 @@ export const isFree = ({ found }: SeenCluster): boolean => found.outcome === 'an
 const rankOf = (cluster: SeenCluster): number =>
   valueIfAnswered(cluster.found)?.status === 'creating' ? 2 : Number(isFree(cluster));
 
-/** A restore that has begun goes on. Otherwise a free id comes first. `refuges` must not be empty. */
+/** Prefers a restore that has already begun, and then a free ID. `targets` must not be empty. */
 export const chooseRefuge = <Seen extends SeenCluster>(refuges: readonly Seen[]): Seen =>
   refuges.reduce((best, each) => (rankOf(each) > rankOf(best) ? each : best));

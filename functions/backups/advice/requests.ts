@@ -4,7 +4,7 @@ import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import { idIfNeeded } from '../clusters.ts';
 
-/** The runs that pages offer. */
+/** The runs that pages suggest. */
 
 const machine = names.restore;
 
@@ -23,13 +23,13 @@ export const dryRunRequest = (cache: string, region: Region, why: string): PageR
   input: { cache, dryRun: true },
 });
 
-/** The two requests for a restore, as the pages about an outage offer them. */
+/** The dry run and the restore that outage pages suggest. */
 export const restoreRequests = (cache: string, region: Region): readonly PageRequest[] => [
   dryRunRequest(cache, region, 'To see what a restore would do'),
-  restoreRequest(cache, region, 'To restore the newest backup'),
+  restoreRequest(cache, region, 'To restore the latest backup'),
 ];
 
-/** Directs clients to an existing cluster, without a restore. */
+/** Points clients to an existing cluster without restoring a backup. */
 export const existingRequest = (
   { name, cache }: { readonly name: string; readonly cache: WithClusters },
   cluster: Cluster,
@@ -44,5 +44,8 @@ export const existingRequest = (
   };
 };
 
-/** For the label of such a move, if its page lacks the backups and the history by which the run judges the cluster. */
-export const mayStop = '(the run stops if it finds a risk, such as old data or too few keys)';
+/**
+ * A caveat for that request's label, for pages that lack the backups and history that the run uses to evaluate the
+ * cluster.
+ */
+export const mayStop = '(the run stops if it finds a risk, such as stale data or too few keys)';

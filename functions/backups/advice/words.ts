@@ -10,7 +10,7 @@ import { timeOf } from '../../shared/time.ts';
 import type { CacheHere } from '../catalog.ts';
 import type { CacheStep } from './next-step.ts';
 
-/** The sentences that pages, runs and gdf share. */
+/** Messages that pages, runs and gdf share. */
 
 const remedies: Readonly<Record<string, string>> = {
   OOM: freeMemory,
@@ -20,96 +20,97 @@ const remedies: Readonly<Record<string, string>> = {
 
 const remediesWithoutNodes: typeof remedies = {
   ...remedies,
-  OOM: 'Free memory in the cache: delete keys, or raise its limit for data storage.',
+  OOM: 'Free memory in the cache: delete keys or raise its data storage limit.',
 };
 
 export const endRefusal = (refusal: string | undefined, cache: Pick<BackedUpCache, 'kind'>): string => {
   const remedy = (traitsOf(cache).hasNodes ? remedies : remediesWithoutNodes)[String(refusal)];
-  return `${remedy ?? `Find out why the cache answers ${refusal}.`} A restore does not help: the cache has its data.`;
+  return `${remedy ?? `Find out why the cache returns ${refusal}.`} A restore will not help, because the cache still has its data.`;
 };
 
 export const runLine = ({ region, startedAt }: RestoreExecution): string =>
   `A restore has been running in ${region} since ${timeOf(startedAt)}.`;
 
 export const cutLinkLine = (here: Region, there: Region): string =>
-  `${here} cannot tell a cut link from the loss of ${there}. The cache may still serve clients.`;
+  `${here} cannot distinguish a network partition from the loss of ${there}. The cache may still be serving clients.`;
 
 export const adoptionLine = (id: string): Advice =>
-  advice`To keep ${id} as production, import it into Terraform or CloudFormation: ${runbookSection('Keep a restored cluster')}`;
+  advice`To keep ${id} in production, import it into Terraform or CloudFormation: ${runbookSection('Keep a restored cluster')}`;
 
-/** What the words of a step need. */
+/** The facts needed to describe a step. */
 export interface StepFacts {
   readonly cache: Pick<BackedUpCache, 'kind'>;
   readonly inUse: Cluster;
-  /** The cluster that a restore would create, or that is in its way. */
+  /** The cluster that a restore would create, or the cluster that blocks it. */
   readonly target: Cluster;
   readonly refusal: string | undefined;
-  /** The Region of a restore that somebody has stopped. */
+  /** The Region in which someone stopped a restore. */
   readonly stoppedIn: Region | undefined;
-  /** The Region of the clients does not answer, so their cluster may work. */
+  /** The clients' Region is not responding, so their cluster may still be working. */
   readonly isUnseen: boolean;
 }
 
-/** The next step in an outage. The words are the same on a page and in a terminal. Each adds its own commands. */
+/** Describes the next step in an outage. Pages and the terminal use the same text, and each adds its own commands. */
 export const wordsOfStep = (step: CacheStep, facts: StepFacts): string => {
   const { cache, inUse, target, refusal, stoppedIn = target.region } = facts;
   const repair = `Repair the cluster in ${inUse.region}.`;
   const restore = `restore the cache in ${target.region}`;
   return {
     EndRefusal: endRefusal(refusal, cache),
-    AwaitRun: 'Wait for the restore. A page reports its end.',
-    AwaitCluster: `Wait: ElastiCache is creating the cluster in ${inUse.region} anew.`,
+    AwaitRun: 'Wait for the restore. You will be paged when it finishes.',
+    AwaitCluster: `Wait: ElastiCache is recreating the cluster in ${inUse.region}.`,
     ChooseBackup: afterDeletion(inUse),
     ReadRefuge: `${repair} ${target.region} could not be read, so it may be unable to take over.`,
-    ResumeRestore: `${ifItLasts(facts)}, continue the restore in ${stoppedIn}.`,
-    CompareClusters: `${ifItLasts(facts)}, find out first what ${target.id} holds.`,
+    ResumeRestore: `${ifItLasts(facts)}, resume the restore in ${stoppedIn}.`,
+    CompareClusters: `${ifItLasts(facts)}, first check what ${target.id} contains.`,
     ConfigureRestore: `${repair} No restore is configured in ${target.region}.`,
     ClearRefuge: `${ifItLasts(facts)}, ${restore}.`,
-    CorrectFindings: `${ifItLasts(facts)}, correct what a restore in ${target.region} lacks, and restore the cache.`,
+    CorrectFindings: `${ifItLasts(facts)}, fix the problems that block a restore in ${target.region}, and then restore the cache.`,
     Restore: `${ifItLasts(facts)}, ${restore}.`,
   }[step];
 };
 
-/** The condition of each step that loses writes. It begins a sentence. */
+/** The condition that begins the sentence for each step that loses writes. */
 export const ifItLasts = ({ inUse, isUnseen }: StepFacts): string =>
   isUnseen
-    ? `If your application fails too, and ${inUse.region} does not return soon`
+    ? `If your application is also failing and ${inUse.region} does not recover soon`
     : 'If the cluster does not recover soon';
 
 export const afterDeletion = ({ id, region }: Cluster): string =>
-  `Find out who deleted ${id}, and why. Once it is gone, restore a backup by its name in ${region}.`;
+  `Find out who deleted ${id} and why. Once the deletion has finished, restore a backup by name in ${region}.`;
 
-/** A new id in Terraform or CloudFormation replaces the cluster. To our functions, that looks like a deletion. */
+/** A new ID in Terraform or CloudFormation replaces the cluster, which looks like a deletion to the orchestrator. */
 export const replacedLine = ({ name, cache }: Omit<CacheHere, 'here'>, { id, region }: Cluster): string => {
   const setting = spareIn(cache, region) === id ? `restore.${region}.spare` : `replicationGroups.${region}`;
-  return `If Terraform or CloudFormation has replaced ${id} under another id, your application may be working. Then set backups.${name}.${setting} to the new id, and deploy to both Regions.`;
+  return `If Terraform or CloudFormation has replaced ${id} with a cluster that has a different ID, your application may be working. In that case, set backups.${name}.${setting} to the new ID and deploy to both Regions.`;
 };
 
-/** A queue that has worked off its backlog looks like a cache that has lost its keys. */
+/** A queue that has drained its backlog looks like a cache that has lost its keys. */
 export const drainedQueueLines = (name: string): readonly string[] => [
-  'If the cache is a queue that has drained, restoring the older backup runs finished jobs again.',
-  `If it is normal for this cache to shrink so much, set backups.${name}.flushedOnPurpose.`,
+  'If the cache is a queue that has drained, restoring the older backup will rerun completed jobs.',
+  `If it is normal for this cache to shrink this much, set backups.${name}.flushedOnPurpose.`,
 ];
 
 export const inTheWayLine = (id: string, status: string | undefined): string =>
-  `${id} is ${status}. No restore can begin while it exists.`;
+  `${id} is ${status}. A restore cannot start while it exists.`;
 
 export const stayLine = ({ from, to }: Record<'from' | 'to', Region>): string =>
   `If your application cannot reach ${to}, restore the cache in ${from}.`;
 
-/** What a problem of `WatchCaches` means, and what to do. Its name may end with the Region that it is about. */
+/** Explains a `WatchCaches` problem and what to do about it. The problem's name may end with the affected Region. */
 export const onProblem = (name: string): string =>
   `${name}: ${problems[withoutRegion(name)] ?? 'see its section in the runbook.'}`;
 
 const problems: Readonly<Record<string, string>> = {
   StandbyAway:
-    'that Region does not answer the one that clients use. It may be lost, or the link may be cut. Check the AWS Health Dashboard.',
+    'that Region cannot be reached from the Region that clients use. It may be down, or there may be a network partition. Check the AWS Health Dashboard.',
   ParameterEdited:
-    'somebody edited a parameter. Once it is repaired, restart the applications that have read the edited value.',
-  PrimaryOutOfReach: 'the cache refuses the health checks. Correct their secret, or the permissions of their user.',
+    'someone edited a parameter. Once it is repaired, restart any applications that read the edited value.',
+  PrimaryOutOfReach:
+    'the cache is rejecting the health checks. Fix the secret that they use, or their user permissions.',
   RecordNotChanged:
-    'the DNS record could not be changed. If its clients cannot wait, point them to the cluster by hand.',
-  Unconfirmed: 'a parameter is missing, or names a cluster that is not confirmed. Do what the page says.',
+    'the DNS record could not be changed. If its clients cannot wait, point them to the cluster manually.',
+  Unconfirmed: 'a parameter is missing or points to an unconfirmed cluster. Follow the instructions in the page.',
   'caches-unwatched':
-    'the health checks of a Region fail or do not run. If that Region has just returned, wait ten minutes. Otherwise check the log and the schedule of WatchCaches.',
+    'the health checks in a Region are failing or not running. If that Region has just recovered, wait ten minutes. Otherwise, check the WatchCaches log and schedule.',
 };

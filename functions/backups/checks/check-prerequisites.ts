@@ -11,13 +11,13 @@ import type { Finding } from './findings.ts';
 
 type Answer<Call extends keyof Prerequisites> = CallResult<Awaited<ReturnType<Prerequisites[Call]>>>;
 
-/** What was read in the Region that restores. A member is undefined if the restore does not need it. */
+/** The resources read in the Region that restores. A member is undefined if the restore does not need it. */
 export interface Readings {
   readonly login: CallResult<Credentials | undefined>;
   readonly subnetGroup: Answer<'subnetGroup'> | undefined;
-  /** One for each of the configured subnets. */
+  /** One entry for each configured subnet. */
   readonly subnets?: CallResult<readonly Awaited<ReturnType<Prerequisites['subnet']>>[]> | undefined;
-  /** The configured security groups that are not in the VPC of the subnets. */
+  /** The configured security groups that are not in the subnets' VPC. */
   readonly securityGroups: CallResult<readonly string[]> | undefined;
   readonly userGroup: Answer<'userGroup'> | undefined;
   readonly versions: Answer<'versions'> | undefined;
@@ -26,14 +26,14 @@ export interface Readings {
   readonly warmUp?: Answer<'hasFunction'> | undefined;
 }
 
-/** A restore, as far as it is known in advance. */
+/** The details of a restore that are known in advance. */
 export interface Planned {
   readonly region: string;
   readonly access: BackedUpCache['access'];
   readonly settings: Restore;
-  /** Undefined while there is no backup. */
+  /** Undefined until there is a backup. */
   readonly manifest: Manifest | undefined;
-  /** The configuration endpoint that clients use, if a parameter names one. */
+  /** The configuration endpoint that clients use, if a parameter specifies one. */
   readonly host?: string | undefined;
 }
 
@@ -43,9 +43,12 @@ type PrerequisiteCheck<Subject extends keyof Readings> = (
   facts: Planned & { readonly readings: Readings },
 ) => Fault;
 
-const testShows = 'A restore test shows whether it works.';
+const testShows = 'Run a restore test to check whether it works.';
 
-/** What is absent or wrong would make the restore fail. What could not be read is only `NotChecked`. Pure. */
+/**
+ * A missing or misconfigured resource would make the restore fail. A resource that could not be read is only
+ * `NotChecked`. Pure.
+ */
 export const checkPrerequisites = (readings: Readings, planned: Planned): readonly Finding[] => {
   const facts = { ...planned, readings };
   const judge = <T>(
@@ -87,29 +90,29 @@ const unusableSecret = ({
 }: Parameters<PrerequisiteCheck<'login'>>[1]): Finding[] | undefined => {
   if (login.outcome === 'answered' || !secretFaults.includes(String(login.code))) return undefined;
   const detail = `The secret in ${region} cannot be used: ${login.detail}`;
-  const todo = `Store the login in that secret, or correct access.auth.secret.${region} and deploy.`;
+  const todo = `Store the credentials in that secret, or correct access.auth.secret.${region} and deploy.`;
   return [{ reason: 'RestoreWouldFail', subject: 'login', detail, todo }];
 };
 
 /**
- * Judges what the cluster in use answers to the secret of a Region. A restored cluster would get that password, and
- * refuse the one that clients have. Or its user group would refuse our check. Pure.
+ * Evaluates the active cluster's response to a Region's secret. If the password is wrong, a restored cluster would get
+ * it and reject the password that clients use, or its user group would reject the health check. Pure.
  */
 export const stalePassword = ({ id, count }: Counted, region: string): readonly Finding[] => {
   if (count.outcome === 'answered') return [];
   const subject = 'password';
   if (count.code !== 'WRONGPASS') {
-    const detail = `Whether ${id} takes the password in the secret in ${region} could not be tried: ${count.detail}`;
-    return [{ reason: 'NotChecked', subject, detail, todo: 'The next check tries again, within five minutes.' }];
+    const detail = `Could not check whether ${id} accepts the password in the secret in ${region}: ${count.detail}`;
+    return [{ reason: 'NotChecked', subject, detail, todo: 'The check will run again within five minutes.' }];
   }
-  const detail = `${id} refused the password in the secret in ${region} when it last answered (WRONGPASS). A restore there uses that password`;
+  const detail = `${id} rejected the password in the secret in ${region} when it last responded (WRONGPASS). A restore in that Region would use this password`;
   return [{ reason: 'RestoreWouldFail', subject, detail, todo: storePassword(region) }];
 };
 
 const publicEndpoint = ({ host }: Planned): readonly Finding[] => {
   if (!isPublicHost(host)) return [];
   const detail =
-    'The cache has a public endpoint. A restore creates a cache in a VPC, which clients outside it cannot reach';
+    'The cache has a public endpoint. A restore creates a cache in a VPC, which clients outside the VPC cannot reach';
   const todo = 'Move the cache and its clients into a VPC, or remove it from backups and deploy.';
   return [{ reason: 'RestoreWouldFail', subject: 'endpoint', detail, todo }];
 };
@@ -117,31 +120,31 @@ const publicEndpoint = ({ host }: Planned): readonly Finding[] => {
 const correct = (region: string, setting: keyof Restore): string => `correct restore.${region}.${setting} and deploy.`;
 
 /**
- * Without a user group, the password becomes the cluster's AUTH token, which only the user `default` has.
+ * Without a user group, the password becomes the cluster's AUTH token, which applies only to the `default` user.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/auth.html
  */
 const login: PrerequisiteCheck<'login'> = (credentials, { region, access, settings: { userGroups }, manifest }) => {
   if ((credentials || userGroups) && !access.tls)
-    return ['ElastiCache accepts a password or a user group only with TLS', 'Set access.tls to true, and deploy.'];
+    return ['ElastiCache accepts a password or a user group only with TLS', 'Set access.tls to true and deploy.'];
   if (userGroups) return undefined;
-  const todo = `Create a user group with the same users in ${region}. Name it in restore.${region}.userGroups, and deploy.`;
+  const todo = `Create a user group with the same users in ${region}. Add it to restore.${region}.userGroups and deploy.`;
   const { username = 'default', password } = { ...credentials };
   if (username !== 'default')
-    return [`The secret names the user ${username}, but the restored cluster would have no user group`, todo];
+    return [`The secret specifies the user ${username}, but the restored cluster would have no user group`, todo];
   const had = manifest?.settings?.userGroup;
   if (had) return [`The cache has the user group ${had}, but the restored cluster would have none`, todo];
   if (password === undefined) return undefined;
   const store = `Store the AUTH token in the secret in ${region}.`;
   if (password.length < 16 || password.length > 128)
-    return ['The password in the secret does not have 16 to 128 characters', store];
+    return ['The password in the secret is not 16 to 128 characters long', store];
   return neverInToken.test(password)
-    ? [`The password in the secret has a character that ElastiCache refuses (it allows ${tokenAlphabet})`, store]
+    ? [`The password in the secret contains a character that ElastiCache rejects (it allows ${tokenAlphabet})`, store]
     : undefined;
 };
 
 /**
- * AWS has two rules for an AUTH token. CreateReplicationGroup allows a few special characters, and
- * ModifyReplicationGroup forbids a few. A cache may work with a token between the two, so that wakes nobody.
+ * AWS has two rules for AUTH tokens: CreateReplicationGroup allows a few special characters, and ModifyReplicationGroup
+ * forbids a few. A token that falls between the two rules may work, so it does not open an incident.
  */
 const neverInToken = /[^ -~]|[/"@%]/;
 const usualToken = /^[A-Za-z0-9!&#$^<>-]*$/;
@@ -150,7 +153,7 @@ const tokenAlphabet = 'letters, digits and !&#$^<>-';
 const unusualToken = ({ readings, settings }: Parameters<PrerequisiteCheck<'login'>>[1]): readonly Finding[] => {
   const password = valueIfAnswered(readings.login)?.password ?? '';
   if (settings.userGroups || usualToken.test(password) || neverInToken.test(password)) return [];
-  const detail = `ElastiCache may refuse a character of the password in the secret (AWS documents only ${tokenAlphabet})`;
+  const detail = `ElastiCache may reject a character in the password in the secret (AWS documents only ${tokenAlphabet})`;
   return [{ reason: 'NotChecked', subject: 'token', detail, todo: testShows }];
 };
 
@@ -161,22 +164,22 @@ const subnetGroup: PrerequisiteCheck<'subnetGroup'> = (
   if (!group) return [`${region} has no subnet group ${name}`, `Create it, or ${correct(region, 'subnetGroup')}`];
   return group.zones < 2 && manifest?.replicas
     ? [
-        `The subnet group ${name} has one Availability Zone, and replicas need two`,
-        'Add a subnet of another zone to it.',
+        `The subnet group ${name} covers only one Availability Zone, but replicas need two`,
+        'Add a subnet in another Availability Zone.',
       ]
     : undefined;
 };
 
-/** A serverless cache takes two or three subnets, and its VPC endpoint only one in each Availability Zone. */
+/** A serverless cache requires two or three subnets, and its VPC endpoint allows only one per Availability Zone. */
 const subnets: PrerequisiteCheck<'subnets'> = (found, { region, settings }) => {
   const ids = [settings.subnets].flat();
   const absent = ids.filter((_, index) => !found[index]);
-  const todo = `Choose two or three subnets of one VPC, each in a different Availability Zone: ${correct(region, 'subnets')}`;
+  const todo = `Choose two or three subnets in one VPC, each in a different Availability Zone. Then ${correct(region, 'subnets')}`;
   if (absent.length > 0) return [`${region} has no subnet ${absent.join(' or ')}`, todo];
   if (new Set(found.map((each) => each?.vpc)).size > 1)
     return [`The subnets ${ids.join(', ')} are in different VPCs`, todo];
   if (ids.length < 2 || ids.length > 3)
-    return [`A serverless cache needs two or three subnets, and ${region} has ${ids.length} configured`, todo];
+    return [`A serverless cache needs two or three subnets, but ${region} has ${ids.length} configured`, todo];
   const zones = found.flatMap((each) => each?.zone ?? []);
   const shared = zones.find((zone, index) => zones.indexOf(zone) < index);
   return shared === undefined ? undefined : [`More than one of the subnets ${ids.join(', ')} is in ${shared}`, todo];
@@ -187,7 +190,7 @@ const securityGroups: PrerequisiteCheck<'securityGroups'> = (strays, { region, s
     ? undefined
     : [
         `The VPC of the ${settings.subnets ? 'subnets' : `subnet group ${settings.subnetGroup}`} has no security group ${strays.join(' or ')}`,
-        `Choose security groups of that VPC: ${correct(region, 'securityGroups')}`,
+        `Choose security groups in that VPC. Then ${correct(region, 'securityGroups')}`,
       ];
 
 const userGroup: PrerequisiteCheck<'userGroup'> = (group, { region, settings: { userGroups: id }, readings }) => {
@@ -200,7 +203,7 @@ const userGroup: PrerequisiteCheck<'userGroup'> = (group, { region, settings: { 
     : [`The user group ${id} has no user ${user}`, `Add that user to the group in ${region}.`];
 };
 
-/** The offered version that a restore would ask for. */
+/** Finds the available engine version that a restore would request. */
 const offered = ({ readings, manifest }: Parameters<PrerequisiteCheck<'versions'>>[1]) =>
   manifest &&
   valueIfAnswered(readings.versions)?.find(
@@ -212,7 +215,7 @@ const versions: PrerequisiteCheck<'versions'> = (_, facts) =>
     ? undefined
     : [
         `${facts.region} does not offer ${facts.manifest.engine} ${versionToAskFor(facts.manifest.engineVersion)}`,
-        'Upgrade the cache to a version that both Regions offer, and start a backup.',
+        'Upgrade the cache to a version that both Regions offer, and then start a backup.',
       ];
 
 const parameterGroup: PrerequisiteCheck<'parameterGroup'> = (family, facts) => {
@@ -232,10 +235,13 @@ const kmsKey: PrerequisiteCheck<'kmsKey'> = (state, { region, settings: { kmsKey
   if (!state) return [`There is no KMS key ${arn}`, `Create a key. Then ${correct(region, 'kmsKey')}`];
   return state === 'Enabled'
     ? undefined
-    : [`The KMS key ${arn} is in the state ${state}`, `Enable it, or ${correct(region, 'kmsKey')}`];
+    : [`The KMS key ${arn} is in the ${state} state`, `Enable it, or ${correct(region, 'kmsKey')}`];
 };
 
-/** Judges whether the `warmUp` function exists. A test does not call it, so it shows no more than this. Pure. */
+/**
+ * Checks that the `warmUp` function exists. A restore test does not invoke it, so a test proves no more than this
+ * check. Pure.
+ */
 export const warmUpFindings = (
   exists: Readings['warmUp'],
   { region, settings: { warmUp: arn } }: Pick<Planned, 'region' | 'settings'>,
@@ -243,7 +249,7 @@ export const warmUpFindings = (
   const subject = 'warmUp';
   if (!exists || valueIfAnswered(exists)) return [];
   if (exists.outcome !== 'answered') {
-    const detail = `Whether the warmUp function exists could not be read: ${exists.detail}`;
+    const detail = `Could not check whether the warmUp function exists: ${exists.detail}`;
     return [{ reason: 'NotChecked', subject, detail, todo: `Check that ${arn} exists.` }];
   }
   const detail = `The warmUp function ${arn} does not exist in ${region}`;

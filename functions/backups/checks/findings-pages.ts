@@ -9,23 +9,23 @@ import { describe, type Lasting } from './findings.ts';
 
 type Place = { readonly datastore: string; readonly region: Region };
 
-/** What was found in calm times. */
+/** The page for findings from the routine checks. */
 export const findingsPage = (place: Place, problem: Lasting): Page => {
   const { datastore: cache, region } = place;
   const { reason, findings } = problem;
   const isAboutRestore = reason === 'RestoreWouldFail';
-  // gdf starts no restore in a Region that has no settings for one.
+  // gdf does not start a restore in a Region that has no restore settings.
   const isConfigured = !findings.some(({ subject }) => subject === 'refuge');
   return {
     kind: 'difference',
     ...place,
     headline: reason,
     clients: { state: 'unaffected' },
-    summary: `The problem: ${isAboutRestore ? `a restore in ${region} would fail` : rowOf(problem).summary}.`,
+    summary: `Problem: ${isAboutRestore ? `a restore in ${region} would fail` : rowOf(problem).summary}.`,
     todo: findings[0] ? storedAdvice(findings[0].todo) : rowOf(problem).todo,
     facts: [
       ...findings.map((each, index) => storedAdvice(index === 0 ? ended(each.detail) : describe(each))),
-      'This page is repeated every day.',
+      'This page repeats daily.',
     ],
     requests:
       isAboutRestore && isConfigured
@@ -37,6 +37,6 @@ export const findingsPage = (place: Place, problem: Lasting): Page => {
   };
 };
 
-/** What was found in calm times is over. */
+/** The page for resolved findings from the routine checks. */
 export const findingsOverPage = (place: Place, reasons: readonly string[], remaining: readonly string[]): Page =>
   problemsOverPage({ ...place, clients: { state: 'unaffected' }, about: ['Restore findings'] })(reasons, remaining);

@@ -12,10 +12,10 @@ import { clusterOrder, lostSettings } from '../restore/create-cluster-request.ts
 
 export type Finding = RestoreFinding & { readonly reason: keyof typeof restoreFindings };
 
-/** A finding in one line. */
+/** Formats a finding as one line. */
 export const describe = ({ detail, todo }: RestoreFinding): string => `${ended(detail)} ${todo}`;
 
-/** A warning stops no restore, but people must read it first. */
+/** A warning does not block a restore, but the operator should read it first. */
 export const isWarning = ({ reason }: RestoreFinding): boolean => reason === 'RestoreDiffers';
 
 const provenDays = 90;
@@ -29,15 +29,15 @@ interface Tested {
   readonly now: Date;
 }
 
-/** Whether a test has proven a restore with these settings lately. Empty if so. */
+/** Returns a finding unless a recent test has proven a restore with these settings. */
 export const testFindings = (
   { passed, failed }: LastTests,
   { deployment, name, cache, region, settings, now }: Tested,
 ): readonly Finding[] => {
   const command = print(deployment, gdf(`restore ${name} --test${region === cache.home ? ` --region ${region}` : ''}`));
   if (failed) {
-    const detail = `The restore test of ${dateOf(failed.at)} failed. ${sentenceOf(failed.reason)}`;
-    return [{ reason: 'RestoreTestFailed', subject: 'test', detail, todo: `Correct that, and run: ${command}` }];
+    const detail = `The restore test on ${dateOf(failed.at)} failed. ${sentenceOf(failed.reason)}`;
+    return [{ reason: 'RestoreTestFailed', subject: 'test', detail, todo: `Fix the cause, and then run: ${command}` }];
   }
   const untested = (detail: string): Finding[] => [
     { reason: 'RestoreUntested', subject: 'test', detail, todo: `Run: ${command}` },
@@ -49,7 +49,10 @@ export const testFindings = (
   return isOld ? untested(`No restore test has passed for over ${provenDays} days`) : [];
 };
 
-/** What a cluster would lack that is restored from this backup. It only warns: nobody knows whether clients need it. */
+/**
+ * Reports the settings that a cluster restored from this backup would lack. This is only a warning, because clients may
+ * not need them.
+ */
 export const settingsFindings = (
   manifest: Manifest | undefined,
   place: { readonly cache: BackedUpCache; readonly region: string },
@@ -58,29 +61,30 @@ export const settingsFindings = (
   const order = manifest && clusterOrder({ manifest, bucket: '' }, place);
   const lost = order ? lostSettings(manifest, order) : [];
   if (lost.length === 0) return [];
-  const detail = `A restored cluster would lack what the cache had at its last backup: ${lost.join(', ')}`;
-  const todo = 'Check whether you need that. The runbook has the corrections.';
+  const detail = `A restored cluster would lack these features, which the cache had at its last backup: ${lost.join(', ')}`;
+  const todo = 'Check whether you need them. The runbook explains how to add them.';
   return [{ reason: 'RestoreDiffers', subject: 'settings', detail, todo }];
 };
 
-/** When the last test passed, and in what time. */
+/** Describes when the last test passed and how long it took. */
 export const describePass = (pass: NonNullable<LastTests['passed']>, now: Date): string => {
   const [age, took] = [now.getTime() - Date.parse(pass.at), pass.rtoSeconds * 1000].map(durationOf);
   return `passed ${age} ago, in ${took}${pass.isDataProven ? '' : ' (data not proven: too few keys)'}`;
 };
 
 /**
- * How long a finding may last before it is paged. A deployment may still be at work, ElastiCache deletes no busy
- * cluster, and people need time to copy from a restored one. After an outage, they may soon move clients home.
+ * How long a finding may persist before it is paged. A deployment may still be in progress, ElastiCache does not delete
+ * a busy cluster, and operators need time to copy data from a restored cluster. After an outage, they may be about to
+ * fail back.
  */
 const pageAfterMs = ({ subject }: RestoreFinding): number =>
   ({ testCluster: 2 * hourMs, cluster: dayMs, refuge: hourMs })[subject] ?? 10 * minuteMs;
 
-/** Whether a remembered finding has lasted too long to pass by itself. */
+/** Whether a stored finding has persisted too long to be transient. */
 export const hasLasted = (finding: RestoreFinding, now: Date): boolean =>
   finding.since !== undefined && now.getTime() - Date.parse(finding.since) >= pageAfterMs(finding);
 
-/** For each subject, another one whose read its check needs too. */
+/** Maps a subject to another subject whose read its check depends on. */
 const dependsOn: Readonly<Record<string, string>> = {
   foreignCluster: 'testCluster',
   refuge: 'cluster',
@@ -89,7 +93,7 @@ const dependsOn: Readonly<Record<string, string>> = {
   userGroup: 'login',
 };
 
-/** The findings to remember, with their times. A read that failed does not end what was found before. */
+/** Returns the findings to store, with their timestamps. A failed read does not resolve an earlier finding. */
 export const followFindings = (
   before: readonly RestoreFinding[],
   { found, now }: { readonly found: readonly RestoreFinding[]; readonly now: Date },
@@ -109,8 +113,8 @@ export const followFindings = (
 };
 
 /**
- * In an outage the password cannot be tried, so what the last check found of it stays. People may have corrected the
- * secret since, which no check can see. So it is only a warning.
+ * The password cannot be tested during an outage, so the last check's finding is kept. It is only a warning, because
+ * the secret may have been corrected since and no check can detect that.
  */
 export const untriedPassword = (earlier: readonly RestoreFinding[]): readonly Finding[] =>
   earlier
@@ -119,13 +123,16 @@ export const untriedPassword = (earlier: readonly RestoreFinding[]): readonly Fi
       reason: 'RestoreDiffers',
       subject,
       detail,
-      todo: `Unless you have done so: ${todo}`,
+      todo: `If you have not already done so: ${todo}`,
     }));
 
 export const triedOrEarlier = (tried: readonly Finding[], earlier: readonly RestoreFinding[]): readonly Finding[] =>
   tried.some(({ reason }) => reason === 'NotChecked') ? untriedPassword(earlier) : tried;
 
-/** People may have corrected a password that cannot be tried now. So that finding wakes nobody who does not know it yet. */
+/**
+ * A password that cannot be tested now may have been corrected, so its finding is included only if it was already
+ * paged.
+ */
 export const pageable = (
   findings: readonly RestoreFinding[],
   tried: readonly RestoreFinding[],
@@ -134,7 +141,7 @@ export const pageable = (
     ? findings.filter(({ subject, pagedAt }) => subject !== 'password' || pagedAt !== undefined)
     : findings;
 
-/** A finding that has lasted, with all others of its reason. They share one page. */
+/** The persistent findings with the same reason, which share one page. */
 export interface Lasting extends Problem {
   readonly findings: readonly RestoreFinding[];
 }
@@ -148,8 +155,8 @@ export const lastingOf = (findings: readonly RestoreFinding[], now: Date): reado
   ].map(([reason, same]) => ({ reason, detail: same.map(describe).join(' '), findings: same }));
 
 /**
- * The notifier's memory, from the times that the findings carry. Each pass confirms a finding or ends it, so it was last
- * seen one pass ago. A reason is paged again if a new finding has joined it.
+ * Rebuilds the notifier's state from the findings' timestamps. Each pass confirms or resolves a finding, so it was last
+ * seen one pass ago. A reason is paged again if it has gained a new finding.
  */
 export const standingOf = (
   before: readonly RestoreFinding[],
@@ -164,7 +171,10 @@ export const standingOf = (
     .filter(([reason]) => !lasting.some((each) => each.reason === reason && each.findings.some((one) => !one.pagedAt)))
     .map(([reason, [first]]) => ({ reason, lastSeenAt: lastPassAt, pagedAt: first?.pagedAt }));
 
-/** The findings to store: with the times of their pages, and with those whose end is not paged yet. */
+/**
+ * Returns the findings to store, with the times of their pages, including those whose resolution has not been paged
+ * yet.
+ */
 export const withPages = (
   findings: readonly RestoreFinding[],
   { old, standing, now }: { old: readonly RestoreFinding[]; standing: readonly Standing[]; now: Date },
@@ -184,9 +194,9 @@ export const noBackup = (
 ): Finding => ({
   reason: 'NoBackup',
   subject: 'backup',
-  detail: `${region} has no complete backup that a restore would take`,
+  detail: `${region} has no complete backup that a restore could use`,
   todo: print(
     deployment,
-    advice`One starts with the deployment, and after each move of clients. If none arrives, run: ${gdf(`backup ${name}`)}`,
+    advice`A backup starts on deployment and after each cutover. If none appears, run: ${gdf(`backup ${name}`)}`,
   ),
 });

@@ -4,19 +4,19 @@ import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Finding } from './findings.ts';
 
 /**
- * A cache whose kind needs a proof is *unproven* until a restore test has loaded its data, in either Region. Until then
- * the cache itself is the only copy that is known to work, so nothing advises to leave it or to delete it.
+ * A cache whose kind requires proof is *unproven* until a restore test in either Region has loaded its data. Until
+ * then, the cache itself is the only copy known to work, so no advice recommends abandoning or deleting it.
  */
 
 export const unprovenLine = (name: string): string =>
-  `${name} is unproven: no restore test has shown that AWS loads its backups`;
+  `${name} is unproven: no restore test has shown that AWS can load its backups`;
 
-/** A test takes the newest backup, and proves nothing if too many of its keys have expired. */
+/** A test uses the latest backup, and proves nothing if too many of its keys have expired. */
 export const howToProve = (name: string): Advice =>
-  advice`Make a backup: ${gdfCommand('backup', name)}. Then test it: ${gdfCommand('restore', name, { test: true })}`;
+  advice`Create a backup: ${gdfCommand('backup', name)}. Then test it: ${gdfCommand('restore', name, { test: true })}`;
 
-/** Why a test that passed may have proven nothing, however often people repeat it. */
-export const shortLivedLine = 'If the keys expire within minutes, no test can find them.';
+/** Explains why even repeated passing tests may prove nothing. */
+export const shortLivedLine = 'If the keys expire within minutes, a test will not find any of them.';
 
 export const unproven = (deployment: Deployment, name: string): Finding => ({
   reason: 'RestoreUntested',

@@ -14,9 +14,9 @@ import type { Finding } from './findings.ts';
 import { howToProve, unprovenLine } from './proof.ts';
 import { upgradeSubject } from './upgrade.ts';
 
-/** The refuge of a cache is the Region that its clients do not use. So it changes whenever they move. */
+/** A cache's recovery Region is the Region that its clients do not use, so it changes with every cutover. */
 
-/** The other one of the cache's two Regions. */
+/** Returns whichever of the cache's two Regions is not `inUse`. */
 export const refugeOf = ({ home, replicationGroups }: BackedUpCache, inUse: Region = home): Region =>
   Object.keys(replicationGroups).find((region) => region !== inUse) ?? home;
 
@@ -30,32 +30,38 @@ interface Place {
   readonly name: string;
   readonly cache: BackedUpCache;
   readonly region: Region;
-  /** The cluster that the parameter names, if there is one. */
+  /** The cluster that the parameter points to, if any. */
   readonly inUse: Cluster | undefined;
-  /** The ids of `region`, and the clusters that have them. */
+  /** The cluster IDs in `region`, and the clusters that currently have them. */
   readonly clusters: readonly Taken[];
-  /** The spares that the other Region knows. Undefined if that was not read. */
+  /** The spares that the other Region has reported. Undefined if they were not read. */
   readonly reported?: readonly Cluster[] | undefined;
-  /** The cache is the copy of a datastore, so no parameter counts. */
+  /** The cache is a backup copy of a datastore, so parameters do not apply. */
   readonly isCopy?: boolean;
   readonly isUnproven?: boolean | undefined;
   readonly now: Date;
 }
 
-/** The subjects of the findings below. They change with a move of clients, so no earlier check may stand for them. */
+/**
+ * The subjects of the findings below. They change with every cutover, so the results of an earlier check cannot be
+ * reused.
+ */
 export const subjectsOfRefuge: readonly string[] = ['refuge', 'cluster'];
 
-/** What the last check found against a restore, as far as it still counts in an outage. */
+/** Returns the last check's restore blockers that still apply during an outage. */
 export const lastingObstacles = (check: RestoreCheck | undefined): readonly RestoreFinding[] =>
   (check?.findings ?? []).filter(
     ({ reason, subject }) => reason === 'RestoreWouldFail' && ![...subjectsOfRefuge, upgradeSubject].includes(subject),
   );
 
-/** Why a Region could not take a restore. The one that clients use must be able to only if it has a spare. */
+/**
+ * Lists the reasons that a Region could not host a restore. The clients' Region needs to be able to host one only if it
+ * has a spare.
+ */
 export const refugeFindings = (place: Place): readonly Finding[] => {
   const { cache, region, inUse, clusters, isCopy } = place;
   const isRefuge = region === refugeOf(cache, isCopy ? undefined : inUse?.region);
-  // Without a parameter, clients may use any cluster at home.
+  // Without a parameter, clients may be using any cluster in the home Region.
   if (!isRefuge && (!inUse || spareIn(cache, region) === undefined)) return [];
   const others = clusters.filter(({ id }) => !isSame(inUse, { region, id }));
   const isFree = others.some(
@@ -65,7 +71,7 @@ export const refugeFindings = (place: Place): readonly Finding[] => {
     (taken): Finding => ({
       reason: 'RestoreWouldFail',
       subject: 'cluster',
-      detail: `${taken.id} exists in ${region}. While it does, no other backup can be restored there`,
+      detail: `${taken.id} exists in ${region}. No other backup can be restored there until it is removed`,
       todo: howToFree(place, taken),
     }),
   );
@@ -76,32 +82,35 @@ export const refugeFindings = (place: Place): readonly Finding[] => {
   ];
 };
 
-/** The id of a deleted lone node passes to the next restore. */
+/** The next restore inherits the ID of a deleted standalone node. */
 const tooLong = (region: Region, { id, cluster }: Taken): readonly Finding[] => {
   if (cluster || id.length <= maxIdLength) return [];
-  const detail = `No restore can create ${id}, because the id of a replication group has at most ${maxIdLength} characters`;
-  const todo = `Choose a shorter id in replicationGroups.${region}, and deploy.`;
+  const detail = `A restore cannot create ${id}, because a replication group ID is limited to ${maxIdLength} characters`;
+  const todo = `Choose a shorter ID in replicationGroups.${region} and deploy.`;
   return [{ reason: 'RestoreWouldFail', subject: 'cluster', detail, todo }];
 };
 
-/** How to make room for a test, if a cluster without clients keeps it from running. A free spare does not help it. */
+/** Explains how to unblock a test that an unused cluster prevents from running. A free spare does not help. */
 export const howToAllowTest = (place: Place): string | undefined => {
   const { region, inUse, clusters } = place;
   const unused = inUse && clusters.find(({ id, cluster }) => cluster && !isSame(inUse, { region, id }));
-  return unused && `No test runs beside ${unused.id}, which the parameter does not name. ${howToFree(place, unused)}`;
+  return (
+    unused &&
+    `A test cannot run while ${unused.id} exists and the parameter does not point to it. ${howToFree(place, unused)}`
+  );
 };
 
 const unconfigured = ({ name, cache, region, inUse, clusters }: Place): Finding => ({
   reason: 'RestoreWouldFail',
   subject: 'refuge',
   detail: `Clients use ${inUse?.region}, and no restore is configured in ${region}. If ${inUse?.region} is lost, no Region can restore the cache`,
-  todo: `${clusters.some(({ cluster }) => cluster) ? 'Move the clients home, or' : 'To change that,'} ${settingsToAdd(name, cache)}`,
+  todo: `${clusters.some(({ cluster }) => cluster) ? 'Fail back to the home Region, or' : 'To fix this,'} ${settingsToAdd(name, cache)}`,
 });
 
 const unreported = ({ cache, region, reported }: Place): readonly Finding[] => {
   const [id, there] = [spareIn(cache, region), refugeOf(cache, region)];
   if (id === undefined || !reported || reported.some((each) => isSame(each, { region, id }))) return [];
-  const detail = `${there} has not reported that it knows the spare ${id}, so no restore uses it`;
+  const detail = `${there} has not confirmed that it recognises the spare ${id}, so restores will not use it`;
   const todo = `Deploy this release and the same configuration to ${there}. Then wait a minute.`;
   return [{ reason: 'RestoreWouldFail', subject: 'refuge', detail, todo }];
 };
@@ -112,14 +121,15 @@ const howToFree = (
 ): string => {
   if (cluster?.status === 'deleting') return 'Wait until ElastiCache has deleted it.';
   const isSpare = id === spareIn(cache, region);
-  const anotherId = `Choose another id in ${isSpare ? `restore.${region}.spare` : `replicationGroups.${region}`}, and deploy.`;
+  const anotherId = `Choose a different ID in ${isSpare ? `restore.${region}.spare` : `replicationGroups.${region}`} and deploy.`;
   if (cluster?.globalReplicationGroupId !== undefined) return `It is a member of a Global Datastore. ${anotherId}`;
-  if (cluster?.backup === undefined && (isSpare || region !== cache.home)) return `No restore made it. ${anotherId}`;
+  if (cluster?.backup === undefined && (isSpare || region !== cache.home))
+    return `It was not created by a restore. ${anotherId}`;
   const clusterId = idIfNeeded(cache, { region, id });
-  const compare = advice`To see first what each cluster holds, run: ${gdfCommand('restore', name, { region, existing: true, clusterId, dryRun: true })}`;
+  const compare = advice`To check first what each cluster contains, run: ${gdfCommand('restore', name, { region, existing: true, clusterId, dryRun: true })}`;
   if (isUnproven && cluster?.backup === undefined)
     return print(deployment, advice`Keep it for now, because ${unprovenLine(name)}. ${howToProve(name)}. ${compare}`);
-  // A cluster that clients have left may hold writes that no backup has.
+  // A cluster that clients have left may contain writes that are not in any backup.
   const commandOf = isCopy || !isUsable(cluster?.status) ? deletionOf : deletionWithSnapshot;
   const deletion = advice`When no restore is using it and nobody needs its keys, delete it (${commandOf({ region, id, kind: cluster?.kind }, now)}).`;
   return print(deployment, isCopy ? deletion : advice`${deletion} ${compare}`);
@@ -135,9 +145,12 @@ const examples = {
   warmUp: "'ARN'",
 };
 
-/** The settings for a restore at home: those that the other Region has, and that belong to a Region. */
+/**
+ * Describes the settings needed for a restore in the home Region: the Region-specific settings that the other Region
+ * has.
+ */
 export const settingsToAdd = (name: string, cache: BackedUpCache): string => {
   const other = { ...cache.restore[refugeOf(cache)] };
   const settings = Object.entries(examples).flatMap(([key, value]) => (key in other ? [`${key}: ${value}`] : []));
-  return `add this to backups.${name}.restore with the values of ${cache.home}, and deploy: '${cache.home}': { ${settings.join(', ')} }`;
+  return `add this to backups.${name}.restore with the values for ${cache.home}, and deploy: '${cache.home}': { ${settings.join(', ')} }`;
 };

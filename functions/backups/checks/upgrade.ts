@@ -4,8 +4,9 @@ import { engineText } from '../restore/engine.ts';
 import type { Finding } from './findings.ts';
 
 /**
- * After an upgrade of the engine, a restore may be refused for the new one, and fall back on that of the backup. That ends
- * with the next backup, often at night. So the hourly check pages it at once. All of this file is pure.
+ * After an engine upgrade, ElastiCache may reject a restore with the new engine, and the restore then falls back to the
+ * backup's engine. That fallback disappears with the next backup, often at night, so the hourly check pages it
+ * immediately. Pure.
  */
 
 export const upgradeSubject = 'upgrade';
@@ -14,22 +15,22 @@ export const isAboutEngine = (finding: Finding): boolean =>
   isBlocking(finding) && ['versions', 'parameterGroup'].includes(finding.subject);
 
 interface Upgrade extends Readonly<Record<'from' | 'to', Engine>> {
-  /** What speaks against a restore with the engine of the backup. */
+  /** The findings against a restore with the backup's engine. */
   readonly withoutUpgrade: readonly Finding[];
 }
 
-/** Says of a finding about the new engine that the restore can still fall back, if it can. */
+/** Adds to each finding about the new engine that the restore can still fall back, if it can. */
 export const afterUpgrade = (found: readonly Finding[], { from, to, withoutUpgrade }: Upgrade): readonly Finding[] =>
   found.map((finding) =>
     isAboutEngine(finding) && !withoutUpgrade.some(isAboutEngine)
       ? {
           ...finding,
           subject: upgradeSubject,
-          detail: `The cache was upgraded to ${engineText(to)}. ${finding.detail}. So a restore goes back to ${engineText(from)}, and fails after the next backup`,
+          detail: `The cache was upgraded to ${engineText(to)}. ${finding.detail}. A restore therefore falls back to ${engineText(from)}, and will fail after the next backup`,
         }
       : finding,
   );
 
-/** In a dry run, that finding is only a warning. */
+/** In a dry run, an upgrade finding is only a warning. */
 export const beforeNextBackup = (finding: Finding): Finding =>
   finding.subject === upgradeSubject ? { ...finding, reason: 'RestoreDiffers' } : finding;

@@ -1,16 +1,16 @@
 import type { Left } from '../watch/cache-pages.ts';
 import type { CacheOutageSeen } from '../watch/outage-seen.ts';
 
-/** With `fewerWakes: 'grouped'`, a pass collects the pages that may share an incident, and sends them at its end. */
+/** With `fewerWakes: 'grouped'`, a pass collects the pages that may share an incident and sends them when it ends. */
 export interface Batch {
   readonly outages: DeferredOutage[];
   readonly moves: DeferredMove[];
 }
 
-/** Sends a cache's own page, and records it in the journal. Until then, the page is due in every pass. */
+/** Sends a cache's individual page and records it in the journal. Until then, the page is due in every pass. */
 export type Send = (how: { readonly isQuiet: boolean }) => Promise<unknown>;
 
-/** A cache whose Region does not answer. */
+/** A cache whose Region is not responding. */
 export interface DeferredOutage {
   readonly name: string;
   readonly downSince: string;
@@ -19,7 +19,7 @@ export interface DeferredOutage {
   readonly send: Send | undefined;
 }
 
-/** A cache whose clients have left this Region while it was unreachable. */
+/** A cache whose clients left this Region while it was unreachable. */
 export interface DeferredMove extends Left {
   readonly send: Send;
 }

@@ -1,17 +1,17 @@
 import type { GroupedIncident } from '../../contract/grouped-incidents.ts';
 import type { Outage } from '../../contract/journal.ts';
 
-/** A cache whose Region does not answer. */
+/** A cache whose Region is not responding. */
 export interface Unreachable {
   readonly name: string;
   readonly downSince: string;
-  /** Its `ALARM` is due in this pass, and has no incident of its own. */
+  /** Its `ALARM` is due in this pass and does not have its own incident. */
   readonly isDue: boolean;
 }
 
 /**
- * The incident that stands for the pages that are due: an open one, or a new one. Undefined if none is due, or if a single
- * cache is affected. People have acknowledged the open incidents, so an outage that none of them lists opens another.
+ * Returns the open or new incident that covers the due pages. Undefined if no page is due or only one cache is
+ * affected. Open incidents have already been acknowledged, so an outage that none of them lists opens a new one.
  */
 export const incidentFor = (
   caches: readonly Unreachable[],
@@ -22,7 +22,7 @@ export const incidentFor = (
     .map(({ name, downSince }) => open.findLast(({ outages }) => outages[name] === downSince));
   if (!listing.includes(undefined)) return listing[0];
   if (caches.length < 2) return undefined;
-  // Two passes may overlap, and must choose the same key.
+  // Two overlapping passes must choose the same dedup key.
   const latest = new Date(Math.max(...caches.map(({ downSince }) => Date.parse(downSince))));
   return {
     since: (open.length === 0 ? latest : now).toISOString(),
@@ -31,13 +31,13 @@ export const incidentFor = (
 };
 
 interface Current {
-  /** The outage that the journal has of each cache. */
+  /** Each cache's outage record from the journal. */
   readonly recorded: ReadonlyMap<string, Outage | undefined>;
-  /** The caches that this pass could not reach. The journal may have lost an outage, and recorded it anew. */
+  /** The caches that this pass could not reach. The journal may have lost an outage and recorded it again. */
   readonly unreachable: readonly string[];
 }
 
-/** An incident ends with the last outage that it lists. */
+/** An incident is resolved when the last outage that it lists has ended. */
 export const isOver = ({ outages }: GroupedIncident, { recorded, unreachable }: Current): boolean =>
   Object.entries(outages).every(
     ([name, downSince]) => recorded.get(name)?.downSince !== downSince && !unreachable.includes(name),

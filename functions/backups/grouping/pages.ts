@@ -16,11 +16,11 @@ import { boundAt, isMostlyExpired } from '../contents.ts';
 import { holdsFarLess, keysLine } from '../restore/compare-clusters.ts';
 import type { Left } from '../watch/cache-pages.ts';
 
-/** The Region that pages, and the other Region of its caches. */
+/** The Region that sends the page, and its caches' other Region. */
 export interface RegionPair {
   readonly here: Region;
   readonly there: Region;
-  /** The name of the deployment. Several may share a pager. */
+  /** The deployment's name. Several deployments may share a pager. */
   readonly deployment: string | undefined;
 }
 
@@ -39,7 +39,7 @@ interface RegionOutage {
 
 const about = ['A lost Region'] as const;
 
-/** The Region of several caches does not answer. */
+/** The page for an unresponsive Region that hosts several caches. */
 export const regionDownPage = (pair: RegionPair, { incident, caches, now }: RegionOutage): Page => {
   const { here, there } = pair;
   const restorable = caches.filter(isRestorable).map(({ name }) => name);
@@ -47,15 +47,15 @@ export const regionDownPage = (pair: RegionPair, { incident, caches, now }: Regi
     ...ofIncident(pair, incident),
     kind: 'began',
     caches: caches.map(({ name }) => name),
-    headline: `${there} does not answer ${here}`,
-    clients: { state: 'unknown', isLikelyDown: true, detail: `${here} gets no answer from ${there}` },
+    headline: `${here} cannot reach ${there}`,
+    clients: { state: 'unknown', isLikelyDown: true, detail: `${here} is getting no response from ${there}` },
     todo: advice`To see the next step for each cache, run: ${gdf('status')}`,
     facts: [
-      stating('MayBeCutLink', `If this is a network partition, the caches may still serve clients in ${there}.`),
+      stating('MayBeCutLink', `If this is a network partition, the caches may still be serving clients in ${there}.`),
       ...caches.map((cache) => rowOf(cache, { here, now })),
     ],
     ...(restorable.length > 0 && {
-      todo: `If your applications fail too, and ${there} does not return soon, restore the caches in ${here}.`,
+      todo: `If your applications are also failing and ${there} does not recover soon, restore the caches in ${here}.`,
       move: { stage: 'offered', from: there, to: here, origin: 'silent' },
       commands: [restoreAll(restorable, here)],
     }),
@@ -63,7 +63,7 @@ export const regionDownPage = (pair: RegionPair, { incident, caches, now }: Regi
   };
 };
 
-/** No listed cache is still in the outage that was paged. */
+/** The page that is sent when none of the listed caches is still in the paged outage. */
 export const regionOverPage = (pair: RegionPair, incident: GroupedIncident): Page => ({
   ...ofIncident(pair, incident),
   kind: 'over',
@@ -75,7 +75,7 @@ export const regionOverPage = (pair: RegionPair, incident: GroupedIncident): Pag
   ends: [dedupKeyOf(pair, incident)],
 });
 
-/** This Region is back, and has learned that the clients of several caches were moved meanwhile. */
+/** The page for a Region that has recovered and found that the clients of several caches were moved in the meantime. */
 export const regionBackPage = (pair: RegionPair, moves: readonly Left[]): Page => {
   const { here, there } = pair;
   const returnable = moves.filter(({ cache }) => cache.restore[here]).map(({ name }) => name);
@@ -88,13 +88,13 @@ export const regionBackPage = (pair: RegionPair, moves: readonly Left[]): Page =
     headline: `from ${here} to ${there}`,
     about: ['Lead clients home after a restore'],
     clients: { state: 'unchecked' },
-    summary: `The parameters in ${here} now point to ${there} too. Old connections still go to ${here}.`,
+    summary: `The parameters in ${here} now also point to ${there}. Existing connections still go to ${here}.`,
     move: { stage: 'done', from: here, to: there },
     todo: `Check that your applications in ${here} can write. Then decide whether to move the caches back.`,
     facts: [
       ...moves.map(keysOf),
-      ...(returnable.length > 0 ? [advice`To see how they can return with their data, run: ${dryRun}`] : []),
-      `Nothing copies keys from the old clusters in ${here}. Before you delete one, check that the metric SetTypeCmds is zero on each of its primary nodes.`,
+      ...(returnable.length > 0 ? [advice`To see how to move them back with their data, run: ${dryRun}`] : []),
+      `Keys are not copied from the old clusters in ${here}. Before you delete one, check that the SetTypeCmds metric is zero on each of its primary nodes.`,
     ],
     wakes: true,
     occasion: scoped(pair, moves[0]?.missedAt),
@@ -109,7 +109,7 @@ const dedupKeyOf = (pair: RegionPair, { since }: GroupedIncident): Trouble => `A
 const scoped = ({ there, deployment }: RegionPair, time: string | undefined): string =>
   [there, time, deployment].filter(Boolean).join('/');
 
-/** If the backups could not be read, the restore reads them again. */
+/** If the backups could not be read, the restore will read them again. */
 const isRestorable = ({ step, backup }: ListedCache): boolean =>
   step === 'Restore' && (backup?.outcome !== 'answered' || backup.value !== undefined);
 
@@ -117,7 +117,7 @@ const rowOf = (cache: ListedCache, at: { readonly here: Region; readonly now: Da
   const { name, step } = cache;
   if (step === 'AwaitRun') return `${name}: a restore is in progress.`;
   const age = `${name}: ${backupAge(cache, at)}.`;
-  return isRestorable(cache) ? age : advice`${age} It needs another step first: ${gdfCommand('status', name)}`;
+  return isRestorable(cache) ? age : advice`${age} Another step is required first: ${gdfCommand('status', name)}`;
 };
 
 const backupAge = ({ backup }: ListedCache, { here, now }: { readonly here: Region; readonly now: Date }): string => {
@@ -130,12 +130,12 @@ const backupAge = ({ backup }: ListedCache, { here, now }: { readonly here: Regi
 };
 
 const restoreAll = (caches: readonly string[], region: Region): PageCommand => ({
-  why: 'To restore them, which loses all writes since each backup (gdf shows the plan and asks first)',
+  why: 'To restore them, losing all writes since each backup (gdf shows the plan and asks for confirmation)',
   purpose: 'Restore',
   gdf: gdf(`restore --all --region ${region}`),
   command: joined(
     [
-      advice`Start one execution of the state machine "${machineName(names.restore)}" in ${region} for each line:`,
+      advice`Start one execution of the "${machineName(names.restore)}" state machine in ${region} for each line:`,
       ...caches.map((cache) => JSON.stringify({ cache })),
     ],
     '\n',

@@ -16,7 +16,7 @@ import { noteMove, pageMove } from './notify.ts';
 import { changeOwnRecord, successorInDns } from './publish.ts';
 import { readRuns } from './runs.ts';
 
-/** Writes this Region's parameter and its note, as planned. */
+/** Writes this Region's parameter and its journal record, as planned. */
 export const applyParameter = async (
   ports: WatchPorts,
   seen: CacheObservation,
@@ -39,14 +39,14 @@ export const applyParameter = async (
     const mayNote = note && (!arrivedFrom || (await pageUnreported(ports, seen, { note, left: arrivedFrom })));
     if (mayNote) await keepLastPublished(ports.journal, note);
   } catch (error) {
-    // A failure must hide no outage, and the next pass tries again.
-    ports.log.warn('the parameter could not be noted', { name, reason: String(error) });
+    // A failure here must not hide an outage, and the next pass will retry.
+    ports.log.warn('could not record the parameter', { name, reason: String(error) });
   }
 };
 
 /**
- * `CloseRestore` pages a move, and notes it. A run may die before that, and people may publish by hand. Returns whether
- * this has paged the move, so that it may be noted.
+ * `CloseRestore` normally pages and records a cutover, but a run may die before that, or an operator may publish
+ * manually. Returns whether this function paged the cutover, in which case it may be recorded.
  */
 const pageUnreported = async (
   ports: WatchPorts,
@@ -61,7 +61,7 @@ const pageUnreported = async (
   return true;
 };
 
-/** Writes the plain parameters of a confirmed value. */
+/** Writes the plain parameters for a confirmed value. */
 export const repairCopies = async (
   ports: WatchPorts,
   { here, cache, copies: { addsAddresses } }: CacheObservation,
@@ -75,7 +75,7 @@ export const repairCopies = async (
   }
 };
 
-/** Points the DNS record to this Region's cluster. After a failure, the next pass tries again. Never rejects. */
+/** Points the DNS record to this Region's cluster. After a failure, the next pass retries. Never rejects. */
 export const followRecord = async (
   ports: WatchPorts,
   watched: CacheObservation,
@@ -83,7 +83,7 @@ export const followRecord = async (
 ): Promise<FollowedRecord> => {
   try {
     const successor = await successorInDns(ports, watched, parameter);
-    if (successor) return { replaced: `the record is at the higher epoch ${formatEpoch(successor)}` };
+    if (successor) return { replaced: `the DNS record has the higher epoch ${formatEpoch(successor)}` };
     const { outcome } = await changeOwnRecord(ports, watched, parameter);
     if (outcome !== 'changed' || !isNews) return {};
     await ports.pager.page(recordFollowsPage({ ...watched, record, from, endpoint: targetOf(parameter) }));

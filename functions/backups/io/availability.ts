@@ -15,11 +15,14 @@ import { loggingInTo } from './touch-cluster.ts';
 
 export interface Published extends CacheHere {
   readonly parameter: PublishedEndpoint;
-  /** Store the cluster's address, for the time when its Region does not answer. */
+  /** Store the cluster's address, for use when its Region is not responding. */
   readonly remember?: boolean;
 }
 
-/** Writes through the published endpoint, resolves the DNS record, and asks ElastiCache in that Region. */
+/**
+ * Sends a test write to the published endpoint, resolves the DNS record, and queries ElastiCache in the endpoint's
+ * Region.
+ */
 export const cacheAvailability = async (
   ports: Pick<Ports, 'functions' | 'journal' | 'secrets' | 'topology'>,
   { here, name, cache, parameter, remember = false }: Published,
@@ -32,13 +35,14 @@ export const cacheAvailability = async (
   const order = { here, name, datastore: cache, parameter: checked };
   const [touched, member] = await Promise.all([touchCaches(login, { ...order, ...(resolve && { resolve }) }), cluster]);
   const answer = valueIfAnswered(touched);
-  // From here, a broken path looks like a dead cache or shard. The cache's own Region can tell them apart.
+  // From another Region, a broken network path looks like a dead cache or shard. The cache's own Region can tell them
+  // apart.
   const { wrote, refusal, delegatedTo } = { ...answer?.remote };
   const isAsked = there !== here && wrote === false && refusal === undefined && delegatedTo === undefined;
   const theirs = isAsked ? valueIfAnswered(await touchCaches(login, { ...order, delegate: true }))?.remote : undefined;
   const write = theirs && theirs.reach !== 'unknown' ? theirs : answer?.remote;
   const signs = signsOfCache({ here, there, write, member });
-  // Pages advise pointing clients to this endpoint, so ElastiCache must have reported it.
+  // Pages recommend pointing clients to this endpoint, so ElastiCache must have reported it.
   const resolved = checked.doubt === undefined ? (answer?.names ?? []) : [];
   const dns = dnsClientsOf(cache, { resolved, endpoint: targetOf(parameter) });
   return {

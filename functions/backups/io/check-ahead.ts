@@ -54,20 +54,23 @@ export type AheadPorts = Pick<
 interface CheckedCache {
   readonly name: string;
   readonly cache: BackedUpCache;
-  /** Check all, even if the last check was a moment ago. */
+  /** Run every check, even if the last one was a moment ago. */
   readonly isAsked: boolean;
 }
 
 const passMs = 5 * minuteMs;
-/** So a check runs in every hour, and each period of `backup-age` gets a value. */
+/** Short enough that a check runs every hour and each `backup-age` period gets a data point. */
 const everyMs = 52 * minuteMs;
 
-/** The age that is published if there is no backup. All data would be lost then, so one year is above every limit. */
+/**
+ * The age that is published when there is no backup. All data would be lost, so it is one year, which exceeds every
+ * threshold.
+ */
 const noBackupHours = 8760;
 
 /**
- * One pass for one cache: removes what a test has left, checks what a restore needs if that is due, and pages what
- * lasts. Returns the age of the newest backup in hours, if it was measured. A failed page is repeated in the next pass.
+ * Runs one pass for one cache: cleans up after a test, checks the restore prerequisites if due, and pages persistent
+ * findings. Returns the latest backup's age in hours, if it was measured. A failed page is retried in the next pass.
  */
 export const checkAhead = async (ports: AheadPorts, settings: Settings, subject: CheckedCache) => {
   const { name, cache, isAsked } = subject;
@@ -88,12 +91,12 @@ export const checkAhead = async (ports: AheadPorts, settings: Settings, subject:
   const [checked, refuge, password] = await Promise.all([
     last ? undefined : check(ports, settings, { ...subject, parameter, inUse: isCopy ? undefined : inUse, before }),
     checkRefuge(ports, settings, { ...subject, published, isCopy }),
-    // Without a spare, no restore runs beside the cluster in use.
+    // Without a spare, a restore cannot run in the same Region as the active cluster.
     inUse.region === region && spareIn(cache, region) === undefined
       ? []
       : tryPassword(ports, { here: region, name, cache }, inUse),
   ]);
-  // Without its memory, each pass would page again. The alarm `caches-unwatched` pages a journal that fails.
+  // Without the stored state, every pass would page again. The `caches-unwatched` alarm covers a failing journal.
   if (read.outcome !== 'answered') throw new Error(`${name}: ${read.detail}`);
 
   const found = [...(checked?.findings ?? ofLastCheck), ...refuge, ...password, ...left];
@@ -115,7 +118,7 @@ const ofEveryPass = ['testCluster', 'foreignCluster', 'password', ...subjectsOfR
 
 interface Checked extends CheckedCache {
   readonly parameter: PublishedEndpoint | undefined;
-  /** Undefined for the copy of a datastore. */
+  /** Undefined for a datastore's backup copy. */
   readonly inUse: Cluster | undefined;
   readonly before: RestoreCheck | undefined;
 }
@@ -153,7 +156,7 @@ interface Refuge extends CheckedCache {
   readonly isCopy: boolean;
 }
 
-/** Whether this Region could take the next restore. */
+/** Checks whether this Region could host the next restore. */
 const checkRefuge = async (
   ports: AheadPorts,
   settings: Settings,
@@ -169,8 +172,8 @@ const checkRefuge = async (
   ]);
   const failure = [read, published, reported].find((each) => each.outcome !== 'answered');
   if (failure) {
-    const detail = `Whether ${ids.join(' or ')} is in the way could not be read: ${failure.detail}`;
-    return [{ reason: 'NotChecked', subject: 'cluster', detail, todo: 'A dry run shows it.' }];
+    const detail = `Could not check whether ${ids.join(' or ')} would block a restore: ${failure.detail}`;
+    return [{ reason: 'NotChecked', subject: 'cluster', detail, todo: 'Start a dry run to find out.' }];
   }
   const parameter = valueIfAnswered(published);
   return refugeFindings({
@@ -188,11 +191,11 @@ const checkRefuge = async (
 interface Checks {
   readonly before: RestoreCheck | undefined;
   readonly after: RestoreCheck;
-  /** The findings of `after` that may be paged. */
+  /** The findings in `after` that may be paged. */
   readonly due: readonly RestoreFinding[];
 }
 
-/** Hands the findings that have lasted to the notifier, and keeps the check with the times of their pages. */
+/** Sends the persistent findings to the notifier, and stores the check with the times of their pages. */
 const pageFindings = (
   ports: AheadPorts,
   place: { readonly datastore: string; readonly region: string },

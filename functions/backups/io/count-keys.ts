@@ -8,13 +8,13 @@ import { isAbsent } from '../parameter/trust.ts';
 import type { Counted, Move } from '../restore/compare-clusters.ts';
 
 interface Counting extends CacheHere {
-  /** Also tries a write, because clients may be moved there. They may have left that cluster because it was full. */
+  /** Also attempt a write, because clients may be moved to this cluster and may have left it because it was full. */
   readonly canary?: boolean;
 }
 
 /**
- * Has the `TouchCache` of a Region count the keys of a cluster there, with this Region's login. If the cluster
- * refuses, the result has its error code. Changes no data, and never rejects.
+ * Counts a cluster's keys through `TouchCache` in the cluster's Region, using this Region's credentials. If the cluster
+ * rejects the request, the result contains its error code. Does not change any data, and never rejects.
  */
 export const countKeys = async (
   { functions, secrets, topology }: Pick<Ports, 'functions' | 'secrets' | 'topology'>,
@@ -22,10 +22,10 @@ export const countKeys = async (
   { region, id }: Cluster,
 ): Promise<Counted> => {
   const uncounted = (detail: string): Counted => ({ region, id, count: { outcome: 'unknown', detail } });
-  const silent = uncounted(`${region} does not answer`);
+  const silent = uncounted(`${region} is not responding`);
   const member = await topology.readMember(region, id);
   if (member.outcome === 'dark') return silent;
-  if (member.outcome !== 'answered') return uncounted(isAbsent(member) ? 'there is no such cluster' : member.detail);
+  if (member.outcome !== 'answered') return uncounted(isAbsent(member) ? 'the cluster does not exist' : member.detail);
   const touched = await attempt(async () => {
     const target = localTarget(member.value, {
       access: cache.access,
@@ -44,15 +44,15 @@ export const countKeys = async (
   }
   const code = refusal ?? shards.find((shard) => shard.refusal)?.refusal;
   return code === undefined
-    ? uncounted(counts.length > 0 ? 'not every shard answers' : 'the cluster does not answer')
+    ? uncounted(counts.length > 0 ? 'some shards are not responding' : 'the cluster is not responding')
     : {
         region,
         id,
-        count: { outcome: 'refused', code, detail: `the cluster answers ${whyFailed({ refusal: code, detail })}` },
+        count: { outcome: 'refused', code, detail: `the cluster returns ${whyFailed({ refusal: code, detail })}` },
       };
 };
 
-/** What both clusters hold, for a move of clients. */
+/** Counts the keys in both clusters of a cutover. */
 export const countBoth = async (
   ports: Parameters<typeof countKeys>[0],
   subject: CacheHere,

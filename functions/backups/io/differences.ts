@@ -22,10 +22,10 @@ export type Configured = Pick<Settings, 'config'>;
 
 const unused = { sawItselfSecondary: false, attempts: 0 };
 
-/** Hands the problems of a pass to the notifier. Returns whether a parameter is in doubt. */
+/** Sends a pass's problems to the notifier. Returns whether a parameter is unverified. */
 export const pageDifferences = async (ports: PagingPorts, seen: EndedPass & Configured): Promise<boolean> => {
   const { here: region, name: datastore, unconfirmed, followed } = seen;
-  const { availability = { state: 'unknown', detail: 'no parameter is published here' } } = seen;
+  const { availability = { state: 'unknown', detail: 'no parameter is published in this Region' } } = seen;
   const rest: ReconcileMemory = { datastore, ...unused };
   const stored = (await ports.journal.readReconcile(datastore)) ?? rest;
   const hasDoubt = isDoubted(seen, stored);
@@ -62,7 +62,10 @@ export const pageDifferences = async (ports: PagingPorts, seen: EndedPass & Conf
   return hasDoubt;
 };
 
-/** Notes that a restore has paged a DNS record that did not follow. `WatchCaches` repeats that page, and pages the end. */
+/**
+ * Records that a restore has paged a DNS record that was not updated. `WatchCaches` repeats that page and reports its
+ * resolution.
+ */
 export const noteRecordPaged = async (
   { clock, journal }: Omit<PagingPorts, 'pager'>,
   datastore: string,

@@ -15,13 +15,13 @@ import { findDnsObstacle, findNewerBackup } from './read-warnings.ts';
 
 interface Planned extends RestoreObservation {
   readonly restoration: Restoration;
-  /** The backup whose settings the cluster gets. */
+  /** The backup whose settings the cluster will get. */
   readonly manifest: Manifest | undefined;
 }
 
 /**
- * Adds what a dry run finds. A real run does not look: a wrong finding must not stop it, and ElastiCache refuses what it
- * cannot do.
+ * Adds a dry run's findings. A real run skips these checks, because a false finding must not stop it and ElastiCache
+ * rejects anything that it cannot do.
  */
 export const withFindings = async (ports: RestorePorts, settings: Settings, planned: Planned): Promise<Restoration> => {
   const { restoration, subject } = planned;
@@ -41,7 +41,7 @@ export const withFindings = async (ports: RestorePorts, settings: Settings, plan
     notes: [
       ...found.filter(isWarning).map(describe),
       ...notes,
-      ...found.filter(({ reason }) => reason === 'NotChecked').map(({ detail }) => `Not known: ${detail}`),
+      ...found.filter(({ reason }) => reason === 'NotChecked').map(({ detail }) => `Unknown: ${detail}`),
       ...untested.map(({ reason, detail }) => `${reason}: ${ended(detail)}`),
       ...(lastPass ? [`A restore test ${describePass(lastPass, now)}.`] : []),
     ],

@@ -14,15 +14,15 @@ import { afterMove, restoredBy, whileReplaced } from '../watch/held.ts';
 import { holderOf } from './notes.ts';
 
 /**
- * A restored cluster is noted in the journal when it is ordered, and again when it gets the clients. Then the note moves
- * to the bucket, so that both Regions know which backups were passed over.
+ * A restored cluster is recorded in the journal when it is requested, and again when clients move to it. The record
+ * then moves to the bucket, so that both Regions know which backups were skipped.
  */
 
 type Used = Pick<BackupPorts, 'journal' | 'objects'>;
 
 /**
- * Before a run orders its cluster: forgets that clients used an earlier one of that id. The run may die before it can
- * note anything else. Never rejects.
+ * Before a run requests its cluster, clears the record that clients used an earlier cluster with the same ID. The run
+ * may die before it can record anything else. Never rejects.
  */
 export const forgetPredecessor = async (ports: Noting, settings: Settings, restore: Restoration): Promise<void> => {
   const { cache } = subjectOf(settings, restore.cache);
@@ -31,13 +31,13 @@ export const forgetPredecessor = async (ports: Noting, settings: Settings, resto
   await noteOnCluster(ports, { settings, restore }, (held) => whileReplaced(held, { isInUse, isDeleting: true }));
 };
 
-/** Notes that a run makes its cluster. Never rejects. */
+/** Records that a run is creating its cluster. Never rejects. */
 export const noteCreation = (ports: Noting, settings: Settings, restore: Restoration): Promise<void> =>
   noteOnCluster(ports, { settings, restore }, (held) => ({ ...held, restored: restoredBy(restore) }));
 
 type Noting = Pick<BackupPorts, 'journal' | 'log'>;
 
-/** A restore does not need the journal, so a failure is only logged. */
+/** A restore does not depend on the journal, so a failure is only logged. */
 const noteOnCluster = async (
   { journal, log }: Noting,
   { settings, restore }: { readonly settings: Settings; readonly restore: Restoration },
@@ -48,11 +48,11 @@ const noteOnCluster = async (
   try {
     await changeHeld(journal, holderOf(subject, clusterOfRun(settings, restore)), change);
   } catch (error) {
-    log.warn('the restored cluster could not be noted', { name: subject.name, reason: String(error) });
+    log.warn('could not record the restored cluster', { name: subject.name, reason: String(error) });
   }
 };
 
-/** Notes that a run has moved clients to its cluster. Either of the journal and S3 may fail. May be repeated. */
+/** Records that a run has moved clients to its cluster. Works even if either the journal or S3 fails. Idempotent. */
 export const noteArrival = async (
   ports: Used & Pick<BackupPorts, 'clock'>,
   settings: Settings,
@@ -70,21 +70,23 @@ export const noteArrival = async (
   await shareRestore(ports, settings, restore.cache);
 };
 
-/** `Arrival.movedAt`, from the parameter that names a cluster of this Region. */
+/** Derives `Arrival.movedAt` from the parameter that points to a cluster in this Region. */
 export const movedAtOf = ({ here, cache }: CacheHere, parameter: PublishedEndpoint | undefined): string | undefined =>
   spareIn(cache, here) && parameter?.promotedAt;
 
-/** Moves the notes of restored clusters to the bucket, if clients have come. They may come although the run died. */
+/**
+ * Moves the records of restored clusters to the bucket once clients use them, which can happen even if the run died.
+ */
 export const shareRestore = async (ports: Used, settings: Settings, cache: string): Promise<void> => {
   const subject = subjectOf(settings, cache);
-  // In turn, because each rewrites the same file.
+  // Sequential, because each iteration rewrites the same file.
   for (const id of idsIn(subject.cache, subject.here))
     await changeHeld(ports.journal, holderOf(subject, id), (held) => share(ports, settings, { cache, held }));
 };
 
 const maxRestores = 100;
 
-/** Returns what remains of the note. */
+/** Returns the part of the record that stays in the journal. */
 const share = async (
   { objects }: Used,
   { config, region }: Settings,
@@ -99,7 +101,7 @@ const share = async (
   return rest;
 };
 
-/** A file that cannot be parsed counts as empty, because it must not stop a restore. */
+/** A file that cannot be parsed is treated as empty, because it must not block a restore. */
 export const readUsedRestores = async (
   { objects }: Pick<BackupPorts, 'objects'>,
   {

@@ -12,14 +12,17 @@ import { type Holder, readHeld } from '../../state/io/held.ts';
 import { type CacheHere, cacheOf } from '../catalog.ts';
 import { idOfSpare } from '../clusters.ts';
 
-/** The notes about a cache. A name with a space cannot be that of an execution. */
+/** The keys of a cache's journal records. They contain a space, so they cannot collide with an execution name. */
 const keys = { tests: 'last tests', check: 'last check', published: 'last published' };
 
-/** A note that cannot be parsed counts as absent, so that the next one replaces it. */
+/** A record that cannot be parsed is treated as missing, so that the next write replaces it. */
 export const readLastTests = async (journal: Journal, cache: string): Promise<LastTests> =>
   LastTests.safeParse(parseJson(await journal.readNote(cache, keys.tests))).data ?? {};
 
-/** Notes a test that passed or failed. One with another backup or node type says nothing about the usual restore. */
+/**
+ * Records a test's result. A test with a different backup or node type is ignored, because it says nothing about the
+ * default restore.
+ */
 export const noteTest = async (
   journal: Journal,
   { cache, region, asked, measured, reason, closedAt }: RestoreReport,
@@ -39,7 +42,10 @@ export const readLastCheck = async (journal: Journal, cache: string): Promise<Re
 export const keepLastCheck = (journal: Journal, cache: string, check: RestoreCheck): Promise<void> =>
   journal.keep(cache, keys.check, JSON.stringify(check));
 
-/** The last confirmed value of this Region's parameter. A value of another cache would be written to that one's. */
+/**
+ * Reads the last confirmed value of this Region's parameter. A value for another cache is ignored, because it would be
+ * written to that cache's parameter.
+ */
 export const readLastPublished = async (journal: Journal, cache: string): Promise<PublishedEndpoint | undefined> => {
   const { data } = PublishedEndpoint.safeParse(parseJson(await journal.readNote(cache, keys.published)));
   return data?.datastore === cache ? data : undefined;
@@ -53,7 +59,7 @@ export const holderOf = ({ here: region, name, cache }: CacheHere, id: string): 
   spare: idOfSpare(cache, { region, id }),
 });
 
-/** The paged losses of a cluster. `openLoss` says on which of them nobody has decided. */
+/** Reads a cluster's paged key losses. `openLoss` identifies the ones that still need a decision. */
 export const readLosses = async (journal: Journal, holder: Holder): Promise<readonly Loss[]> =>
   (await readHeld(journal, holder)).losses ?? [];
 

@@ -33,13 +33,13 @@ export interface Watched extends CacheHere {
   readonly config: Config;
   /** When the pass began, as Unix time in milliseconds. */
   readonly beganAt: number;
-  /** Without a batch, each page is sent at once. */
+  /** Without a batch, each page is sent immediately. */
   readonly batch?: Batch | undefined;
 }
 
 type Checked = Pick<CacheOutageSeen, 'availability' | 'inUse' | 'hasDoubt'>;
 
-/** Clients have left this Region's cluster `own` for one in the other Region. */
+/** Clients have moved from this Region's cluster, `own`, to a cluster in the other Region. */
 interface Leaving {
   readonly own: Cluster;
   readonly inUse: Cluster;
@@ -47,12 +47,12 @@ interface Leaving {
   readonly movedAt?: string | undefined;
 }
 
-/** A Region that works follows a move in its next pass. */
+/** A healthy Region follows a cutover in its next pass. */
 const followsWithinMs = 1.5 * minuteMs;
 
 /**
- * Pages once when clients have moved to another Region's cluster. Pages every hour while they are not served, and once
- * when they are served again.
+ * Pages once when clients have moved to another Region's cluster. Pages every hour while they cannot write, and once
+ * when they can write again.
  */
 export const pageAvailability = async (
   ports: WatchPorts,
@@ -73,11 +73,12 @@ export const pageAvailability = async (
   const isNoted = to === from || (await ports.journal.changeOutage(name, { from, to }));
   if (isNoted) await pageOutage(ports, { ...watched, ...checked, ...runs, now }, { to, page, movedAt });
   if (isNoted && !to?.downSince && from && mayBePaged(from, now.getTime())) await resolveUnrecorded(ports, watched);
-  // This Region cannot see its own cache. The error raises the alarm `caches-unwatched`, which pages people.
+  // This Region cannot check its own cache. The error triggers the `caches-unwatched` alarm, which pages the on-call
+  // engineer.
   if (availability.state === 'unknown' && published === here) throw new Error(`${name}: ${availability.detail}`);
 };
 
-/** An incident that stayed open would swallow the page of the next outage. Never rejects. */
+/** An incident left open would suppress the next outage's page. Never rejects. */
 const resolveUnrecorded = ({ pager }: WatchPorts, { here, name }: CacheHere): Promise<unknown> =>
   attempt(() =>
     pager.resolve({
@@ -92,7 +93,7 @@ const resolveUnrecorded = ({ pager }: WatchPorts, { here, name }: CacheHere): Pr
     }),
   );
 
-/** Sends the page that is due, or leaves it to the batch if the cache's Region does not answer. */
+/** Sends the due page, or defers it to the batch if the cache's Region is not responding. */
 const pageOutage = async (
   ports: WatchPorts,
   facts: Watched & Omit<CacheOutageSeen, 'outage'>,
@@ -114,7 +115,7 @@ const pageOutage = async (
         page: (outage) => ({ ...pageOf({ ...facts, ...ways, outage }), ...(isQuiet && { wakes: false }) }),
       }));
   if (batch && to?.downSince && inUse.region !== here && availability.isRegionSilent) {
-    // A restore that somebody has stopped is news about this cache alone.
+    // A stopped restore concerns only this cache, so its page is not deferred.
     const isDeferred = !page?.wakesAgain && openIncidents(to).length === 0;
     const read = async () => ({ ...facts, ...(ways ?? (await readWays())), outage: to.since });
     batch.outages.push({ name, downSince: to.downSince, read, send: isDeferred ? send : undefined });
@@ -124,8 +125,8 @@ const pageOutage = async (
 };
 
 /**
- * For a Region that has no parameter, and none to put back. It cannot try a write. But if nothing in the other Region
- * answers, no client finds the cache, and only this Region can say so.
+ * Handles a Region that has no parameter and none to restore, and so cannot attempt a write. If nothing in the other
+ * Region responds either, no client can find the cache, and only this Region can report that.
  */
 export const pageWithoutParameter = async (
   ports: WatchPorts,
@@ -135,15 +136,15 @@ export const pageWithoutParameter = async (
   const there = refugeOf(cache, here);
   if (published.get(there)?.outcome !== 'dark') return;
   const isRegionSilent = (await ports.topology.readMember(there, groupIdIn(cache, there))).outcome === 'dark';
-  const detail = `${here} has no parameter, and gets no answer from ${there}`;
+  const detail = `${here} has no parameter and is getting no response from ${there}`;
   const availability = { state: 'unknown', detail, isRegionSilent, isLoginRefused: false } as const;
   await pageAvailability(ports, watched, { availability, inUse: firstIn(cache, there), own: firstIn(cache, here) });
 };
 
-/** A page without the age of a backup is better than a late one. */
+/** A page without the backup's age is better than a late page. */
 const maxReadMs = 5000;
 
-/** The backup that a restore in this Region would use. Never rejects. */
+/** Reads the backup that a restore in this Region would use. Never rejects. */
 const readLastGood = (
   ports: WatchPorts,
   { config, here, name, inUse, movedAt }: Watched & Pick<Leaving, 'inUse' | 'movedAt'>,
@@ -152,11 +153,16 @@ const readLastGood = (
     const found = await readBackups(ports, { config, region: here }, name);
     return newestBackup(doubtingLeftClusters(found, { primaryRegion: inUse.region, promotedAt: movedAt }))?.manifest;
   });
-  const late = ports.clock.sleep(maxReadMs).then(() => ({ outcome: 'unknown', detail: 'no answer in time' }) as const);
+  const late = ports.clock
+    .sleep(maxReadMs)
+    .then(() => ({ outcome: 'unknown', detail: 'the request timed out' }) as const);
   return Promise.race([newest, late]);
 };
 
-/** The clusters of the cache. If the refuge refuses the read, the page still offers a restore: the run reads again. */
+/**
+ * Reads the cache's clusters. If the restore target cannot be read, the page still suggests a restore, because the run
+ * will read it again.
+ */
 const readClusters = async (
   ports: WatchPorts,
   { here, name, cache, inUse, availability }: CacheHere & Checked,
@@ -172,11 +178,11 @@ const readClusters = async (
   ]);
   const { found, ...refuge } = chooseRefuge(refuges);
   const unused = valueIfAnswered(found);
-  // A cluster with that id may be somebody else's, and then gets no test write.
+  // A cluster with that ID may belong to someone else, in which case it must not get a test write.
   const isOurs = unused?.backup !== undefined || isSame(refuge, firstIn(cache, cache.home));
   const canary = isOurs && unused?.globalReplicationGroupId === undefined;
   const held = isUsable(unused?.status) ? await countKeys(ports, { here, name, cache, canary }, refuge) : undefined;
-  // Only its own Region knows what a restore lacks.
+  // Only the target's own Region knows what would block a restore.
   const check = refuge.region === here ? await attempt(() => readLastCheck(ports.journal, name)) : undefined;
   return {
     used: used?.found,
@@ -190,9 +196,9 @@ const readClusters = async (
 };
 
 /**
- * Notes that clients leave this Region's cluster. This has to be noted before the parameter changes: afterwards nothing
- * distinguishes the cluster from one that clients never used. The note stays until people were paged. Returns whether
- * it was written.
+ * Records that clients are leaving this Region's cluster. This must happen before the parameter changes, because
+ * afterwards the cluster is indistinguishable from one that clients never used. The record stays until the cutover has
+ * been paged. Returns whether it was written.
  */
 export const noteMove = async ({ clock, journal, log }: WatchPorts, { here, name }: CacheHere): Promise<boolean> => {
   try {
@@ -201,7 +207,7 @@ export const noteMove = async ({ clock, journal, log }: WatchPorts, { here, name
     const to = { since, told: [], incidents: openIncidents(from), replaced: here, revision: (from?.revision ?? 0) + 1 };
     return await journal.changeOutage(name, { from, to });
   } catch (error) {
-    log.warn('that clients move could not be noted', { name, reason: String(error) });
+    log.warn('could not record the cutover', { name, reason: String(error) });
     return false;
   }
 };
@@ -224,7 +230,10 @@ const readMove = async (
   return { ...watched, left, used, isEmptied, missedAt: isLate ? movedAt : undefined, open: openIncidents(from) };
 };
 
-/** Pages people about the noted move, and notes that they know. A page that would wake them is left to the batch. */
+/**
+ * Pages the recorded cutover and records that it was paged. A page that would open an incident is deferred to the
+ * batch.
+ */
 const pageMoveOnce = async (
   ports: WatchPorts,
   { batch, ...watched }: Watched,

@@ -51,10 +51,10 @@ export type RestorePorts = Pick<
 export interface RestoreObservation {
   readonly subject: Subject;
   readonly facts: RestoreFacts;
-  /** Undefined for the copy of a datastore. */
+  /** Undefined for a datastore's backup copy. */
   readonly clients: Clients | undefined;
   readonly tests: LastTests | undefined;
-  /** The first failed health check, if the cache is down and this Region has recorded that. */
+  /** The time of the first failed health check, if the cache is down and this Region has recorded it. */
   readonly downSince: string | undefined;
 }
 
@@ -63,7 +63,7 @@ interface Opening {
   readonly execution: Execution;
 }
 
-/** Reads what the plan of a restore needs, and chooses its cluster. Changes nothing. */
+/** Reads everything needed to plan a restore, and chooses its cluster. Does not change anything. */
 export const observeRestore = async (
   ports: RestorePorts,
   settings: Settings,
@@ -76,12 +76,12 @@ export const observeRestore = async (
     subject.kind === 'cache' ? findClients(ports, subject) : undefined,
     readCandidates(ports, subject),
     asked.test ? ports.clusters.read(testId) : undefined,
-    // A move needs no backup, so it must not fail with S3.
+    // A cutover does not need a backup, so an S3 failure must not block it.
     readBackups(ports, settings, name).catch((error: unknown) => (asked.existing ? [] : Promise.reject(error))),
     asked.existing ? undefined : attempt(() => readLastTests(ports.journal, name)).then(valueIfAnswered),
     readRuns(ports.restores, { name, regions: asked.test ? [] : Object.keys(cache.replicationGroups) }),
     readIsUnproven(ports, settings, name).catch(() => true),
-    // A restore does not need the journal.
+    // A restore does not depend on the journal.
     attemptOrUnknown(() => readLastCheck(ports.journal, name)).then(valueIfAnswered),
     attemptOrUnknown(() => ports.journal.readIncident(name)).then(valueIfAnswered),
   ]);
@@ -129,7 +129,7 @@ export const observeRestore = async (
 
 interface Whereabouts {
   readonly clients: Clients;
-  /** The spares that the other Region knows. */
+  /** The spares that the other Region recognises. */
   readonly reported: readonly Cluster[];
 }
 
@@ -177,7 +177,7 @@ interface Chosen {
   readonly check: RestoreCheck | undefined;
 }
 
-/** How the chosen cluster stands to the one that clients use. */
+/** Determines how the chosen cluster relates to the cluster that clients use. */
 const readBeside = async (
   ports: RestorePorts,
   { subject, request, clients, chosen, found, check }: Chosen,
@@ -190,7 +190,7 @@ const readBeside = async (
   const isMove = request.existing === true && !isPublished;
   const [sides, earlier, present] = await Promise.all([
     isMove ? countBoth(ports, subject, { from, to }) : undefined,
-    // With two clusters, the last move is the one that left the other.
+    // With two clusters, the relevant cutover is the one in which clients left the target cluster.
     isMove && sparesOf(cache).length > 0 ? earlierParameters(ports, here, name) : [],
     request.existing || inUse.condition === 'unseen' ? {} : readPresent(ports, from),
   ]);

@@ -4,8 +4,8 @@ import { ended } from '../../shared/sentence.ts';
 import { type Attempt, mayBeAboutExtras } from '../restore/lesser-orders.ts';
 
 /**
- * Places the first order that ElastiCache accepts. Resolves with a sentence for people if the cluster lacks something.
- * Rejects with `ClusterRefused` if none is accepted.
+ * Sends the create requests in order until ElastiCache accepts one. Resolves to a message for the operator if the
+ * cluster lacks a setting. Rejects with `ClusterRefused` if no request is accepted.
  */
 export const orderCluster = async (
   clusters: Pick<Clusters, 'create'>,
@@ -16,17 +16,17 @@ export const orderCluster = async (
     try {
       await clusters.create(order, authToken);
       if (without.length === 0) return undefined;
-      return `${order.replicationGroupId} is created without ${without.join(' and ')}. Add that by hand, once it is available. ElastiCache had answered ${reasonsOf(refusals)}`;
+      return `${order.replicationGroupId} is being created without ${without.join(' and ')}. Add what is missing manually once the cluster is available. ElastiCache returned ${reasonsOf(refusals)}`;
     } catch (error) {
       if (!(error instanceof ClusterRefused) || !mayBeAboutExtras(error.message)) throw error;
       refusals.push(error);
     }
   }
-  // The page reads the first code, and the plainest order shows best what is in the way.
+  // The page reads the first error code, and the simplest request shows most clearly what the blocker is.
   const last = refusals.at(-1);
   if (refusals.every(({ message }) => message === last?.message)) throw last;
   throw new ClusterRefused(reasonsOf(refusals.toReversed()), { cause: last });
 };
 
 const reasonsOf = (refusals: readonly Error[]): string =>
-  [...new Set(refusals.map(({ message }) => ended(message)))].join(' To another order: ');
+  [...new Set(refusals.map(({ message }) => ended(message)))].join(' For another request, it returned ');

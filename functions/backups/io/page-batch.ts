@@ -24,7 +24,8 @@ type Scope = RegionPair & { readonly settings: Settings };
 /**
  * Sends the pages that a pass has deferred, with one incident for the caches of each other Region.
  *
- * Invariant: a cache's own page wakes nobody only if the pager has just accepted a page that lists the cache.
+ * Invariant: a cache's individual page skips its incident only if the pager has just accepted a page that lists the
+ * cache.
  */
 export const pageBatch = async (ports: BatchPorts, settings: Settings, batch: Batch): Promise<void> => {
   const { config, region: here } = settings;
@@ -40,7 +41,7 @@ export const pageBatch = async (ports: BatchPorts, settings: Settings, batch: Ba
   });
 };
 
-/** `pageAll` returns whether the pager has accepted a page for all of them. */
+/** `pageAll` returns whether the pager accepted a page that covers all the caches. */
 const sendAfter = async (
   { log }: BatchPorts,
   caches: readonly { readonly name: string; readonly send: Send | undefined }[],
@@ -61,7 +62,7 @@ const pageOutages = async (ports: BatchPorts, scope: Scope, outages: readonly De
   const incident = incidentFor(unreachable, { open, now });
   if (!incident) return false;
   const caches = await Promise.all(outages.map(readListed));
-  // Before the page, because nothing would resolve an incident that the journal lacks.
+  // Store the incident before paging, because an incident that is missing from the journal would never be resolved.
   if (!open.includes(incident)) await keepIncidents(ports, scope, [...open, incident]);
   return (await ports.pager.page(regionDownPage(scope, { incident, caches, now }))) !== 'NotPaged';
 };
@@ -71,7 +72,7 @@ const pageMoves = async ({ pager }: BatchPorts, scope: Scope, moves: readonly De
 
 const resolveEnded = async (ports: BatchPorts, scope: Scope, outages: readonly DeferredOutage[]): Promise<void> => {
   const open = await readIncidents(ports, scope);
-  // No pass would end the outage of a cache that was removed from the configuration.
+  // Ignore caches that were removed from the configuration, because no pass would end their outages.
   const listed = cachesIn(scope.settings.config, scope.here).filter(([name]) =>
     open.some((incident) => Object.hasOwn(incident.outages, name)),
   );
@@ -91,7 +92,7 @@ const readListed = async ({ name, read }: DeferredOutage): Promise<ListedCache> 
 
 const noteKey = ({ there }: RegionPair): string => `incidents of ${there}`;
 
-/** A note that cannot be parsed counts as absent, so that the next outage wakes people. */
+/** A record that cannot be parsed is treated as missing, so that the next outage opens an incident. */
 const readIncidents = async ({ journal }: BatchPorts, pair: RegionPair): Promise<readonly GroupedIncident[]> =>
   GroupedIncidents.safeParse(parseJson(await journal.readNote(severalCaches, noteKey(pair)))).data ?? [];
 

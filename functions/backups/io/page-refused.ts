@@ -14,25 +14,25 @@ interface Unopened {
   readonly region: Region;
   readonly execution: string;
   readonly error: CaughtError | undefined;
-  /** What was requested, besides the cache. */
+  /** The rest of the request, apart from the cache. */
   readonly asked?: Readonly<Record<string, unknown>>;
-  /** The move that the run would make. */
+  /** The cutover that the run would have made. */
   readonly move?: Move | undefined;
 }
 
-/** Pages people about a run that failed in its first step, and returns the execution's output. */
+/** Pages a run that failed in its first step, and returns the execution's output. */
 export const pageRefused = async (
   { pager }: Pick<Ports, 'pager'>,
   { workflow, cache, region, execution, error, asked, move }: Unopened,
 ) => {
-  const reason = error ? describeCaught(error) : 'no error was given';
+  const reason = error ? describeCaught(error) : 'no error was reported';
   if (!isGdfDryRun(executionNameOf(execution)))
     await pager.page({
       kind: 'failed',
       datastore: cache,
       region,
       execution,
-      headline: `${workflow} did not begin`,
+      headline: `${workflow} did not start`,
       clients: { state: 'unchecked' },
       move,
       todo: advice`Nothing was changed. ${remedyOf(error?.Error ?? '') ?? 'Start it again.'}`,

@@ -25,13 +25,13 @@ import { isForeign, type Judged, judgeParameter } from '../parameter/trust.ts';
 import type { ReadCluster, Recalled } from '../watch/observation.ts';
 
 interface CacheToPublish extends CacheHere {
-  /** What every Region publishes now. */
+  /** The value that each Region currently publishes. */
   readonly published: ReadonlyMap<Region, PublishedResult>;
 }
 
 /**
- * What every Region publishes for a cache. Throws if this Region's own parameter cannot be read: it may point to
- * another Region, and then nothing may replace it.
+ * Reads each Region's published value for a cache. Throws if the local parameter cannot be read, because it may point
+ * to another Region, in which case it must not be replaced.
  */
 export const readParameters = async (
   ports: Pick<Ports, 'parameters'>,
@@ -40,12 +40,12 @@ export const readParameters = async (
   const published = await readPublished(ports, { here, name, datastore: cache });
   const own = published.get(here);
   if (!own || own.outcome === 'answered' || isGarbled(own)) return published;
-  throw new PublicationFailed(`${name}: where clients write is not known: ${own.detail}`);
+  throw new PublicationFailed(`${name}: cannot determine where clients write: ${own.detail}`);
 };
 
 /**
- * Judges each Region's parameter by the sources in the Region that it names. Changes nothing, and never throws. `known`
- * has the clusters that the caller has read already.
+ * Verifies each Region's parameter against the sources in the Region that it points to. Does not change anything, and
+ * never throws. `known` lists the clusters that the caller has already read.
  */
 export const judgeParameters = (
   ports: Pick<Ports, 'parameters' | 'topology'>,
@@ -63,7 +63,7 @@ export const judgeParameters = (
     const needsHistory =
       original !== undefined &&
       its.some(({ parameter }) => !samePublished(parameter, original) || isForeign(parameter));
-    // A Region that did not answer would cost a second timeout.
+    // Querying a Region that did not respond would cost a second timeout.
     const isAsked = there in cache.replicationGroups && result?.outcome !== 'dark';
     const [member, earlier] = await Promise.all([
       known.find((each) => isSame(each, cluster))?.member ??
@@ -88,8 +88,8 @@ export const judgeParameters = (
 };
 
 /**
- * The DNS record and the epoch beside it, as they resolve here. The epoch may be the only trace of what a lost Region
- * published. The resolver needs no control plane.
+ * Resolves the DNS record and its epoch record from this Region. The epoch may be the only trace of what a lost Region
+ * published, and DNS resolution does not depend on a control plane.
  */
 export const resolveRecord = async (
   ports: Pick<Ports, 'functions' | 'secrets'>,
@@ -103,8 +103,8 @@ export const resolveRecord = async (
 };
 
 /**
- * The epoch under which the other Region has replaced this Region's cluster. While that Region does not answer, the DNS
- * record is the only news of its restore. Undefined if it answers, or if DNS shows none.
+ * Returns the epoch with which the other Region replaced this Region's cluster. While that Region is not responding,
+ * DNS is the only evidence of its restore. Undefined if it responds, or if DNS shows no such epoch.
  */
 export const successorInDns = async (
   ports: Pick<Ports, 'functions' | 'secrets'>,
@@ -118,8 +118,8 @@ export const successorInDns = async (
 };
 
 /**
- * Moves clients to an endpoint: first by the parameter, which is enough for clients that read it, then by the DNS
- * record. Returns what could not be done. `WatchCaches` repeats that every minute. Repeating is harmless.
+ * Moves clients to an endpoint: first through the parameter, which is enough for clients that read it, and then through
+ * the DNS record. Returns the steps that failed, which `WatchCaches` retries every minute. Idempotent.
  */
 export const publishCache = async (
   ports: Pick<Ports, 'journal' | 'parameters' | 'records' | 'topology'>,
@@ -136,15 +136,16 @@ export const publishCache = async (
 };
 
 /**
- * Changes the DNS record of a cache. A Region that has never copied the parameter does not know the old endpoint, and
- * cannot ask a lost Region. So it also recognises that endpoint by its name.
+ * Updates a cache's DNS record. A Region that has never copied the parameter does not know the old endpoint and cannot
+ * query a lost Region, so it also recognises that endpoint by its host name.
  */
 export const changeOwnRecord = async (
   ports: Pick<Ports, 'parameters' | 'records'>,
   { here, name, cache }: CacheHere,
   parameter: PublishedEndpoint,
 ): Promise<DnsUpdated> => {
-  // A record that did not follow a move names a host of an earlier parameter, whatever the other Region publishes now.
+  // A DNS record that missed a cutover points to a host from an earlier parameter, regardless of what the other Region
+  // publishes now.
   const known = (await earlierParameters(ports, here, name)).flatMap(hostsOf);
   return changeDnsRecord(ports, { datastore: cache, parameter, known }).catch(async (error: unknown) => {
     if (!(error instanceof RecordConflict) || cache.dns === 'none') throw error;
@@ -155,7 +156,7 @@ export const changeOwnRecord = async (
   });
 };
 
-/** A cluster as ElastiCache describes it. Throws if it cannot be read. */
+/** Reads a cluster's description from ElastiCache. Throws if it cannot be read. */
 export const readMemberOf = async (
   { topology }: Pick<Ports, 'topology'>,
   { region, id }: Cluster,
@@ -165,7 +166,7 @@ export const readMemberOf = async (
   throw new PublicationFailed(`${id} could not be read: ${result.detail}`);
 };
 
-/** The clusters that a Region may have. Never rejects. */
+/** Reads every cluster that a Region may have. Never rejects. */
 export const readClustersIn = (
   { topology }: Pick<Ports, 'topology'>,
   cache: WithClusters,

@@ -16,8 +16,8 @@ import { readUsedRestores } from './lineage.ts';
 type Used = Pick<BackupPorts, 'objects'>;
 
 /**
- * Every backup of a cache that is stored in this Region: those that were made here, and copies of the other Region's.
- * Those that people passed over are in doubt.
+ * Reads every backup of a cache that is stored in this Region, both local backups and copies from the other Region.
+ * Backups that an operator skipped are marked as suspect.
  */
 export const readBackups = async (
   ports: Used,
@@ -58,9 +58,9 @@ const readBucket = async (
 };
 
 /**
- * A file counts as missing if its size or its ETag differs from the manifest, because then it was replaced. The ETag of
- * a file that was uploaded in parts depends on the parts, and S3 does not promise the same ETag for a copy. So only the
- * size of such a copy is compared.
+ * A file counts as missing if its size or ETag differs from the manifest, because that means that it was replaced. The
+ * ETag of a multipart upload depends on the parts, and S3 does not guarantee the same ETag for a copy, so only the size
+ * of such a copy is compared.
  */
 const readBackup = async (
   { objects }: Used,
@@ -83,7 +83,7 @@ const readBackup = async (
 };
 
 /**
- * Whether a backup of this Region has its manifest. Another run for the same backup may have completed it and deleted
+ * Whether a backup in this Region has its manifest. Another run for the same backup may have completed it and deleted
  * the snapshot.
  */
 export const isComplete = async (
@@ -92,10 +92,10 @@ export const isComplete = async (
   backup: string,
 ): Promise<boolean> => (await objects.list(namesIn(config).backupBucket(region), manifestKey(backup))).length > 0;
 
-/** Less than the execution's own time limit. If Step Functions ended the run at that limit, nobody would be paged. */
+/** Less than the execution's timeout, because no page would be sent if Step Functions ended the run. */
 const maxHours = 20;
 
-/** Returns the progress of ElastiCache. Throws `BackupFailed` if it takes too long. */
+/** Returns ElastiCache's progress, or throws `BackupFailed` if the backup is taking too long. */
 export const inTime = (clock: Clock, { name, openedAt }: Backup, progress: Progress): Progress => {
   const hours = (clock.now().getTime() - Date.parse(openedAt)) / hourMs;
   if (progress.isOver || hours < maxHours) return progress;

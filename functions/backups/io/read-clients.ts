@@ -13,18 +13,18 @@ import { cacheAvailability } from './availability.ts';
 import { judgeParameters, successorInDns } from './publish.ts';
 import { readAnyCluster } from './recall.ts';
 
-/** Where the parameters send clients, and whether they can write there. */
+/** Where the parameters point clients, and whether clients can write there. */
 export interface Clients {
-  /** The parameter that nothing contradicts, and one that clients may follow all the same. */
+  /** The parameter that nothing contradicts, and a misleading one that clients may be following anyway. */
   readonly parameter: PublishedEndpoint | undefined;
   readonly misleading: Doubted | undefined;
   readonly inUse: InUse;
-  /** The parameter names this Region, and the other one does not answer. */
+  /** The parameter points to this Region, and the other Region is not responding. */
   readonly isAlone: boolean;
   readonly dns: CacheAvailability['dns'];
 }
 
-/** For a restore. Changes nothing but a test write. */
+/** Locates the clients for a restore. Changes nothing apart from a test write. */
 export const readClients = async (
   ports: Pick<Ports, 'functions' | 'journal' | 'parameters' | 'secrets' | 'topology'>,
   subject: Recalled,

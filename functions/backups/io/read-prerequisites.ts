@@ -15,8 +15,8 @@ import { countKeys } from './count-keys.ts';
 type Used = Pick<BackupPorts, 'prerequisites' | 'secrets'>;
 
 /**
- * Reads all that a restore of a cache needs in this Region, and judges it. `runs` is the cache's present engine. Changes
- * nothing, and never rejects.
+ * Reads and evaluates everything that a restore of a cache needs in this Region. `runs` is the cache's current engine.
+ * Does not change anything, and never rejects.
  */
 export const findObstacles = async (
   ports: Used,
@@ -38,7 +38,7 @@ const readAndCheck = async (
     attempt(() => secrets.credentials(name, region)),
     readNetwork(read, settings),
     ifNamed(settings.userGroups?.[0], read.userGroup),
-    // ElastiCache lists only the versions for nodes, which need a subnet group.
+    // ElastiCache lists versions only for node-based clusters, which are the ones that need a subnet group.
     ifNamed(settings.subnetGroup && manifest?.engine, read.versions),
     ifNamed(settings.parameterGroup, read.familyOf),
     ifNamed(settings.kmsKey, read.keyState),
@@ -69,7 +69,7 @@ const readNetwork = async (
   return { subnetGroup, subnets, securityGroups: await ifNamed(first?.vpc, strays) };
 };
 
-/** Tries this Region's secret on the cluster that clients use, if a restore needs its password. Never rejects. */
+/** Tests this Region's secret against the cluster that clients use, if a restore needs its password. Never rejects. */
 export const tryPassword = async (
   ports: Parameters<typeof countKeys>[0],
   subject: CacheHere,

@@ -15,7 +15,7 @@ import type { RestoreFacts } from '../restore/restore-facts.ts';
 import { dnsWarnings, newerBackupWarnings } from '../restore/warnings.ts';
 import { readBackups } from './read-backups.ts';
 
-/** The cluster that clients use, as far as ElastiCache describes it. Never rejects. */
+/** Reads whatever ElastiCache reports about the cluster that clients use. Never rejects. */
 export const readPresent = async (
   { clusters, topology }: Pick<BackupPorts, 'clusters' | 'topology'>,
   { region, id }: Cluster,
@@ -39,7 +39,10 @@ interface Planned extends CacheHere {
   readonly parameter: PublishedEndpoint | undefined;
 }
 
-/** Whether the other Region has a newer backup. Only for dry runs: a restore must not wait for that Region. Never rejects. */
+/**
+ * Checks whether the other Region has a newer backup. Used only in dry runs, because a restore must not wait for that
+ * Region. Never rejects.
+ */
 export const findNewerBackup = async (
   { objects }: Pick<BackupPorts, 'objects'>,
   { config }: Settings,
@@ -58,7 +61,10 @@ export const findNewerBackup = async (
   return newerBackupWarnings(found, { cache, there, newest });
 };
 
-/** Whether the DNS record could follow a move. Only for dry runs: Route 53 may be down with a Region. Never rejects. */
+/**
+ * Checks whether the DNS record could be updated in a cutover. Used only in dry runs, because Route 53 may be down
+ * along with a Region. Never rejects.
+ */
 export const findDnsObstacle = async (
   ports: Pick<BackupPorts, 'parameters' | 'records'>,
   { here, name, cache, parameter }: Planned,

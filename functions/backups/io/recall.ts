@@ -15,7 +15,7 @@ import type { Recalled, Traced } from '../watch/observation.ts';
 import { readLastPublished } from './notes.ts';
 import { resolveRecord } from './publish.ts';
 
-/** Puts the noted value in the place of a lost parameter. Changes nothing, and never throws. */
+/** Substitutes the recorded value for a lost parameter. Does not change anything, and never throws. */
 export const recallParameter = async (
   ports: Pick<Ports, 'journal' | 'topology'>,
   subject: CacheHere,
@@ -31,7 +31,9 @@ export const recallParameter = async (
   return { ...found, lost: value, published: new Map(stored).set(here, { outcome: 'answered', value }) };
 };
 
-/** Adds the value that this Region's parameter had before a refuted edit. Changes nothing, and never throws. */
+/**
+ * Adds the value that this Region's parameter had before a refuted edit. Does not change anything, and never throws.
+ */
 export const recallEdited = async (
   ports: Pick<Ports, 'parameters'>,
   { here, name, cache, noted }: Recalled,
@@ -43,8 +45,8 @@ export const recallEdited = async (
 };
 
 /**
- * For a Region that takes its own cluster for the one in use. If no stored parameter says so, this looks for other
- * traces of a move. Changes nothing.
+ * For a Region that assumes that its own cluster is the active one. If no stored parameter confirms that, looks for
+ * other evidence of a cutover. Does not change anything.
  */
 export const traceClients = async (
   ports: Pick<Ports, 'functions' | 'journal' | 'secrets' | 'topology'>,
@@ -63,7 +65,7 @@ export const traceClients = async (
   return { epoch: highestEpoch([epoch, recordEpoch]), doubt };
 };
 
-/** A Region that did not answer would cost a second timeout. */
+/** Querying a Region that did not respond would cost a second timeout. */
 const readCluster = async (
   { topology }: Pick<Ports, 'topology'>,
   { cache, stored }: Recalled,
@@ -73,7 +75,10 @@ const readCluster = async (
     ? await topology.readMember(region, id)
     : undefined;
 
-/** A cluster of a Region that may exist, or else the answer that there is none. Undefined if the Region is not asked. */
+/**
+ * Returns a cluster that may exist in a Region, or the response that there is none. Undefined if the Region is not
+ * queried.
+ */
 export const readAnyCluster = async (
   ports: Pick<Ports, 'topology'>,
   recalled: Recalled,

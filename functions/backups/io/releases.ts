@@ -10,13 +10,16 @@ import type { Releases } from '../../state/releases.ts';
 const noteKey = 'other releases';
 const Note = ReconcileMemory.pick({ datingSeenAt: true });
 
-/** What the cache's other Region last said of its release. A note that cannot be parsed counts as absent. */
+/**
+ * Reads what the cache's other Region last reported about its release. A record that cannot be parsed is treated as
+ * missing.
+ */
 export const readReleases = async (journal: Journal, cache: string): Promise<Releases> =>
   Note.safeParse(parseJson(await journal.readNote(cache, noteKey))).data ?? {};
 
 /**
- * Keeps that note up to date. A Region that has only backups has no `Reconcile`, so its `TouchCache` is asked. Never
- * rejects: a failure must hide no outage, and the next pass tries again.
+ * Updates that record. A Region that only has backups does not run `Reconcile`, so its `TouchCache` is queried instead.
+ * Never rejects, because a failure must not hide an outage and the next pass will retry.
  */
 export const noteReleases = async (
   { clock, functions, journal, log }: Pick<Ports, 'clock' | 'functions' | 'journal' | 'log'>,
@@ -29,6 +32,6 @@ export const noteReleases = async (
     const releases = await askReleases(isDatingIn, { here, published, known, now: clock.now().getTime() });
     if (canonical(releases) !== canonical(known)) await journal.keep(name, noteKey, canonical(releases));
   } catch (error) {
-    log.warn('the release of the other Region could not be noted', { name, reason: String(error) });
+    log.warn('could not record the release in the other Region', { name, reason: String(error) });
   }
 };

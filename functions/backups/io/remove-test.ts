@@ -12,33 +12,33 @@ import { deletionOf } from '../deletion.ts';
 type Used = Pick<BackupPorts, 'clusters' | 'executions'>;
 
 /**
- * Deletes the cluster of a restore test once its execution has ended, however it ended. Returns a finding while such a
- * cluster is there. A cluster whose description names no test of this cache is never deleted. Never rejects.
+ * Deletes a restore test's cluster once its execution has ended, whatever the outcome. Returns a finding while such a
+ * cluster exists. A cluster whose description does not identify a test of this cache is never deleted. Never rejects.
  */
 export const removeTest = async (ports: Used, settings: Settings, cache: string): Promise<readonly Finding[]> => {
   const { region, config } = settings;
   const id = testClusterOf(config, cache);
   const read = await attempt(() => ports.clusters.read(id));
   if (read.outcome !== 'answered') {
-    const detail = `Whether ${id} exists could not be read: ${read.detail}`;
-    return [{ reason: 'NotChecked', subject: 'testCluster', detail, todo: 'See the log of MeasureBackups.' }];
+    const detail = `Could not check whether ${id} exists: ${read.detail}`;
+    return [{ reason: 'NotChecked', subject: 'testCluster', detail, todo: 'See the MeasureBackups log.' }];
   }
   const cluster = read.value;
   if (!cluster) return [];
   if (cluster.globalReplicationGroupId !== undefined) {
-    const detail = `${id} in ${region} is a member of a Global Datastore. It is not deleted, and no test can run`;
-    const todo = 'Add it under datastores, and deploy. Tests then use another name.';
+    const detail = `${id} in ${region} is a member of a Global Datastore. It will not be deleted, and tests cannot run`;
+    const todo = 'Add it under datastores and deploy. Tests will then use a different name.';
     return [{ reason: 'TestClusterLeft', subject: 'foreignCluster', detail, todo }];
   }
   if (!isTestOf(cluster, cache)) {
-    const detail = `${id} exists in ${region}, and no restore test made it. It is not deleted, and no test can run`;
-    const todo = 'Find its owner. Move its data to a cluster of another name, and delete it.';
+    const detail = `${id} exists in ${region} but was not created by a restore test. It will not be deleted, and tests cannot run`;
+    const todo = 'Find its owner. Move its data to a cluster with a different name, and then delete it.';
     return [{ reason: 'TestClusterLeft', subject: 'foreignCluster', detail, todo }];
   }
   const left = await attempt(() => removeIfEnded(ports, { id, cluster, run: executionOf(settings, cluster) }));
   const why = left.outcome === 'answered' ? left.value : left.detail;
   if (why === undefined) return [];
-  const detail = `${id} is still there after its test. It holds real data, and AWS bills it: ${why}`;
+  const detail = `${id} still exists after its test. It contains real data and incurs charges: ${why}`;
   return [
     {
       reason: 'TestClusterLeft',
@@ -56,15 +56,15 @@ const executionOf = ({ region, config }: Settings, { testedBy }: ClusterView): s
   `arn:${partitionOf(region) ?? 'aws'}:states:${region}:${config.account}:execution:${namesIn(config).machine(names.restore)}:${testedBy}`;
 
 /**
- * Says why the cluster is still there; undefined while its test runs. Step Functions may not know a very new execution,
- * but its cluster is `creating` for minutes.
+ * Returns the reason that the cluster still exists, or undefined while its test is running. Step Functions may not list
+ * a very new execution yet, but its cluster stays in `creating` for minutes.
  */
 const removeIfEnded = async (
   { clusters, executions }: Used,
   { id, cluster, run }: { readonly id: string; readonly cluster: ClusterView; readonly run: string },
 ): Promise<string | undefined> => {
   if ((await executions.status(run)).state === 'running') return undefined;
-  if (cluster.status === 'creating') return 'ElastiCache deletes no cluster that is creating';
+  if (cluster.status === 'creating') return 'ElastiCache cannot remove a cluster that is still being created';
   if (cluster.status !== 'deleting') await clusters.remove(id);
   return 'ElastiCache has not finished deleting it';
 };

@@ -10,11 +10,11 @@ interface Wanted {
 
 type Runs = readonly RestoreExecution[];
 
-/** The restores of a cache that are seen to run in these Regions, the oldest first. Never rejects. */
+/** Lists a cache's running restores in the given Regions, oldest first. Never rejects. */
 export const readRuns = async (restores: Restores, { name, regions }: Wanted): Promise<Runs> =>
   runsOf(name, await Promise.all(regions.map((region) => restores.list(region, 'RUNNING'))));
 
-/** The restore that runs, or else the last one that somebody has stopped. Never rejects. */
+/** Returns the running restore or, if there is none, the last one that was stopped. Never rejects. */
 export const readRunOrStopped = async (
   restores: Restores,
   { name, regions }: Wanted,
@@ -26,7 +26,7 @@ export const readRunOrStopped = async (
     name,
     lists.map(([running]) => running),
   );
-  // People may have started a stopped restore again. Only the list of running ones shows that.
+  // A stopped restore may have been restarted, which only the list of running executions shows.
   const stopped = lists.flatMap(([running, aborted]) => (running.outcome === 'answered' ? aborted : []));
   return run ? { run } : { stopped: runsOf(name, stopped).at(-1) };
 };
@@ -37,7 +37,9 @@ const runsOf = (name: string, lists: readonly CallResult<Runs>[]): Runs =>
     .filter(({ cache }) => cache === name)
     .sort((a, b) => a.startedAt.localeCompare(b.startedAt));
 
-/** Asks each Region once, for all caches of one pass. Step Functions throttles these calls early. */
+/**
+ * Queries each Region once for all the caches in a pass, because Step Functions has a low rate limit for these calls.
+ */
 export const askingOnce = (restores: Restores): Restores => {
   const asked = new Map<string, ReturnType<Restores['list']>>();
   return {

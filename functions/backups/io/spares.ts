@@ -13,11 +13,11 @@ import type { CacheHere } from '../catalog.ts';
 import { refugeOf } from '../checks/refuge.ts';
 import type { Recalled } from '../watch/observation.ts';
 
-/** Each Region notes which spares the other one knows, because a restore cannot ask a Region that is lost. */
+/** Each Region records which spares the other Region recognises, because a restore cannot query a lost Region. */
 
 const noteKey = 'spares of the other Region';
 
-/** Empty if the other Region has reported none. Rejects if the journal cannot be read. */
+/** Returns an empty list if the other Region has not reported any. Rejects if the journal cannot be read. */
 export const readReportedSpares = async (
   journal: Journal,
   { name, cache }: Omit<CacheHere, 'here'>,
@@ -26,7 +26,7 @@ export const readReportedSpares = async (
     ? []
     : (z.array(Cluster).safeParse(parseJson(await journal.readNote(name, noteKey))).data ?? []);
 
-/** Asks the other Region. Undefined if it does not answer. Never rejects. */
+/** Queries the other Region. Undefined if it does not respond. Never rejects. */
 const askSpares = async (
   { functions }: Pick<Ports, 'functions'>,
   { here, name, cache, stored }: Pick<Recalled, keyof CacheHere | 'stored'>,
@@ -37,7 +37,10 @@ const askSpares = async (
   return answer && (answer.spares ?? []);
 };
 
-/** The spares that the other Region knows now, or else knew when it last answered. Changes nothing, and never rejects. */
+/**
+ * Returns the spares that the other Region recognises now, or recognised when it last responded. Does not change
+ * anything, and never rejects.
+ */
 export const findReportedSpares = async (
   ports: Pick<Ports, 'functions' | 'journal'>,
   subject: Parameters<typeof askSpares>[1],
@@ -49,7 +52,7 @@ export const findReportedSpares = async (
   return { reported: asked ?? noted ?? [], isNew: asked !== undefined && canonical(asked) !== canonical(noted) };
 };
 
-/** The same, and keeps the note up to date. Never rejects: a failure must hide no outage. */
+/** Like `findReportedSpares`, but also updates the record. Never rejects, because a failure must not hide an outage. */
 export const noteSpares = async (
   ports: Pick<Ports, 'functions' | 'journal' | 'log'>,
   subject: Parameters<typeof askSpares>[1],
@@ -59,14 +62,14 @@ export const noteSpares = async (
   try {
     if (isNew) await ports.journal.keep(name, noteKey, canonical(reported));
   } catch (error) {
-    ports.log.warn('the spares of the other Region could not be noted', { name, reason: String(error) });
+    ports.log.warn('could not record the spares that the other Region reported', { name, reason: String(error) });
   }
   return reported;
 };
 
 /**
- * The id of the spare that clients use in this Region, if the configuration no longer has it. Only a spare has a note
- * under its id, so an id that people have replaced in `replicationGroups` does not count. Never rejects.
+ * Returns the ID of the spare that clients use in this Region, if it has been removed from the configuration. Only a
+ * spare has a record under its ID, so an ID that was replaced in `replicationGroups` does not count. Never rejects.
  */
 export const findRemovedSpare = async (
   journal: Journal,
@@ -75,7 +78,7 @@ export const findRemovedSpare = async (
 ): Promise<string | undefined> => {
   const spare = noted?.primaryRegion === here ? groupIdOf(targetOf(noted)) : undefined;
   if (!noted || spare === undefined || spare === clusterNamedBy(cache, noted).id) return undefined;
-  // A note that cannot be read may exist.
+  // A record that cannot be read may still exist.
   const wasSpare = valueIfAnswered(await attemptOrUnknown(() => isHeldNoted(journal, { cache: name, spare })));
   return wasSpare === false ? undefined : spare;
 };

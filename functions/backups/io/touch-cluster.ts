@@ -5,7 +5,10 @@ import { whyFailed } from '../../shared/redis-errors.ts';
 import type { TouchOrder } from '../../state/io/touch-caches.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 
-/** The ports for a touch of one cluster. An IAM token is valid for one cluster only, and by default for the first. */
+/**
+ * Returns the ports for checking one specific cluster. An IAM token is valid for only one cluster, which is the
+ * Region's first by default.
+ */
 export const loggingInTo = (
   { functions, secrets }: Pick<Ports, 'functions' | 'secrets'>,
   { region, id }: Cluster,
@@ -15,8 +18,8 @@ export const loggingInTo = (
 });
 
 /**
- * Reads the shards of a cluster in this Region with the login of a cache. The cluster need not be the configured one:
- * it may be that of a test, or a member of a datastore.
+ * Reads the shards of a cluster in this Region, using a cache's credentials. The cluster does not have to be the
+ * configured one: it may be a test cluster or a datastore member.
  */
 export const touchCluster = async (
   ports: Pick<Ports, 'functions' | 'secrets'>,

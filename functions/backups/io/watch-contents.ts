@@ -17,13 +17,13 @@ import { loggingInTo } from './touch-cluster.ts';
 interface OwnClusters extends Pick<CacheObservation, 'clusters' | 'own'> {
   readonly availability: Availability;
   readonly parameter?: PublishedEndpoint | undefined;
-  /** This Region's parameter names the cluster `own`. */
+  /** This Region's parameter points to the `own` cluster. */
   readonly isInUse: boolean;
-  /** That parameter is confirmed, and the cluster takes writes. */
+  /** That parameter is confirmed, and the cluster accepts writes. */
   readonly isServing: boolean;
 }
 
-/** Follows what this Region's clusters hold. */
+/** Tracks the contents of this Region's clusters. */
 export const watchContents = async (ports: WatchPorts, watched: CacheHere, seen: OwnClusters): Promise<void> => {
   if (seen.isServing) await pageEmptied(ports, watched, seen);
   for (const { id, member } of seen.clusters) {
@@ -34,7 +34,7 @@ export const watchContents = async (ports: WatchPorts, watched: CacheHere, seen:
   }
 };
 
-/** For the Region whose cluster serves the clients: pages a loss of keys, which no failed write shows. */
+/** Pages a key loss, which failed writes would not reveal. Runs in the Region whose cluster serves the clients. */
 const pageEmptied = async (ports: WatchPorts, watched: CacheHere, seen: OwnClusters): Promise<void> => {
   const { here, name, cache } = watched;
   const { availability, own, parameter } = seen;
@@ -58,6 +58,6 @@ const pageEmptied = async (ports: WatchPorts, watched: CacheHere, seen: OwnClust
   });
 };
 
-/** Whether clients have used the cluster that has this id now. */
+/** Whether clients have used the cluster that currently has this ID. */
 export const wasUsed = async (journal: Journal, subject: CacheHere, id: string): Promise<boolean> =>
   hasHadClients(await readHeld(journal, holderOf(subject, id)));

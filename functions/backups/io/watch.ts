@@ -24,8 +24,8 @@ import { findRemovedSpare, noteSpares } from './spares.ts';
 import { watchContents } from './watch-contents.ts';
 
 /**
- * Publishes the confirmed endpoint of the highest epoch in this Region. Pages while clients are not served, or a
- * parameter is not confirmed. Restores nothing. It is safe to repeat, and safe to stop at any point.
+ * Publishes the confirmed endpoint with the highest epoch in this Region. Pages while clients cannot write or a
+ * parameter is unconfirmed. Never starts a restore. Safe to repeat and safe to stop at any point.
  */
 export const watchCache = async (
   ports: WatchPorts,
@@ -37,25 +37,25 @@ export const watchCache = async (
   await applyParameter(ports, seen, planned);
   const [reported] = await Promise.all([noteSpares(ports, seen), noteReleases(ports, seen)]);
 
-  // The test write goes through the parameter, so the rest of the plan follows its repair.
+  // The test write uses the parameter, so the rest of the plan comes after the parameter's repair.
   const { parameter, confirmed } = planned;
   const availability = parameter && (await cacheAvailability(ports, { ...watched, parameter, remember: true }));
   const pass = { ...seen, ...planned, availability };
   const plan = planPass(pass);
   const followed = plan.record ? await followRecord(ports, seen, plan.record) : {};
-  // Pages offer only the spares that a run would use.
+  // Pages suggest only the spares that a run would use.
   const cache = withKnownSpares(seen.cache, { reported, inUse: plan.checked });
   await notify(ports, { ...pass, ...plan, followed, config }, { ...watched, config, cache, batch, beganAt });
-  // After the pages, so that a refused write hides no outage.
+  // This comes after the pages, so that a rejected write cannot hide an outage.
   if (confirmed && seen.copies.differ && !planned.write) await repairCopies(ports, seen, confirmed);
-  // Route 53's control plane may be down for as long as a Region is. Any other failure raises `caches-unwatched`.
+  // The Route 53 control plane may be down for as long as a Region is. Any other failure triggers `caches-unwatched`.
   if (followed.failure !== undefined && failureKindOf(followed.failure) !== 'dark') throw followed.failure;
   return plan.outcome;
 };
 
 /**
- * The copy of a datastore has no clients to watch. But Lambda takes the network of a function that is idle for weeks,
- * and a backup or a restore needs `TouchCache` at once.
+ * A datastore's backup copy has no clients to monitor. However, Lambda reclaims the network interfaces of a function
+ * that is idle for weeks, and a backup or a restore needs `TouchCache` immediately.
  */
 export const watchCopy = async (ports: WatchPorts, { here, name, cache }: CacheHere): Promise<PassPlan['outcome']> => {
   await touchCaches(ports, { here, name, datastore: cache, resolve: [] });
@@ -78,7 +78,7 @@ const observe = async (ports: WatchPorts, watched: CacheHere): Promise<CacheObse
   return claimsOwnCluster(seen) ? { ...seen, traced: await traceClients(ports, recalled) } : seen;
 };
 
-/** Pages an outage, the differences, and a loss of keys. */
+/** Pages an outage, any differences, and a key loss. */
 const notify = async (ports: WatchPorts, pass: EndedPass & PassPlan & Configured, watched: Watched): Promise<void> => {
   const { parameter, published, checked, followed, own } = pass;
   if (!parameter) await pageWithoutParameter(ports, { ...watched, published });

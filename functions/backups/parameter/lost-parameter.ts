@@ -13,17 +13,19 @@ import type { OwnClusters } from './own-cluster.ts';
 import { isAbsent, type Judged } from './trust.ts';
 
 /**
- * People can delete a parameter, garble it, or write an older value into it. None of that moves clients: each Region
- * notes the last value that it has confirmed, and that value takes the place of a lost one. All of this file is pure.
+ * A parameter can be deleted, corrupted or overwritten with an older value. None of these moves clients, because each
+ * Region records the last value that it confirmed and uses it in place of a lost one. Pure.
  */
 
-/** Whether a Region's parameter no longer holds the noted epoch. One that cannot be read may hold a higher one. */
+/**
+ * Whether a Region's parameter no longer contains the recorded epoch. An unreadable parameter may contain a higher one.
+ */
 export const isLost = (own: PublishedResult | undefined, noted: PublishedEndpoint): boolean =>
   own?.outcome === 'answered' ? !own.value || compareEpochs(own.value.epoch, noted.epoch) < 0 : isGarbled(own);
 
 /**
- * Whether the endpoints of a noted value are known to be gone, so that only its epoch still counts. `member` is its
- * cluster, if that was read. A Region can give its own cluster new endpoints.
+ * Whether a recorded value's endpoints are known to be gone, so that only its epoch still matters. `member` is its
+ * cluster, if that was read. A Region can publish new endpoints for its own cluster.
  */
 export const isObsolete = (
   noted: PublishedEndpoint,
@@ -36,14 +38,14 @@ export const isObsolete = (
 };
 
 interface Earlier extends Omit<CacheHere, 'name'> {
-  /** The noted value, and the earlier versions of this Region's parameter. */
+  /** The recorded value and the earlier versions of this Region's parameter. */
   readonly values: readonly PublishedEndpoint[];
   readonly clusters: OwnClusters;
 }
 
 /**
- * The value that a refuted edit has replaced, if it names a cluster of this Region. The other Region may not have copied
- * it yet, and its older value would send clients back to the cluster that they have left.
+ * Returns the value that a refuted edit replaced, if it points to a cluster in this Region. The other Region may not
+ * have copied it yet, and its older value would send clients back to the cluster that they left.
  */
 export const replacedByEdit = ({ here, cache, values, clusters }: Earlier): Judged | undefined => {
   const isReal = (value: PublishedEndpoint): boolean => {
@@ -54,26 +56,29 @@ export const replacedByEdit = ({ here, cache, values, clusters }: Earlier): Judg
   return parameter?.primaryRegion === here ? { region: here, parameter, verdict: 'confirmed' } : undefined;
 };
 
-/** What a move to the other Region leaves behind, besides the parameters. */
+/** The evidence, apart from the parameters, that a cutover to the other Region leaves behind. */
 export interface Traces {
   readonly there: Region;
-  /** A cluster of that Region, if possible one that exists. Undefined if ElastiCache was not asked. */
+  /** A cluster in that Region, preferably one that exists. Undefined if ElastiCache was not queried. */
   readonly member: CallResult<MemberView> | undefined;
   readonly noted: CallResult<PublishedEndpoint | undefined>;
-  /** The address of that cluster. The journal has it once this Region's parameter has named it, also in older releases. */
+  /**
+   * That cluster's address. The journal has it once this Region's parameter has pointed to the cluster, even in older
+   * releases.
+   */
   readonly address: CallResult<string | undefined>;
   readonly recordEpoch: Epoch | undefined;
 }
 
 /**
- * For a Region that finds no parameter anywhere: why clients may have left its cluster. Undefined if nothing suggests
- * that, as in a first deployment.
+ * For a Region that cannot find a parameter anywhere, returns the evidence that clients may have left its cluster.
+ * Undefined if there is none, as in a first deployment.
  */
 export const whyClientsMayHaveLeft = ({ there, member, noted, address, recordEpoch }: Traces): string | undefined => {
   if (member && isAbsent(member)) return undefined;
   const last = valueIfAnswered(noted);
   if (recordEpoch?.region === there && (!last || compareEpochs(recordEpoch, last.epoch) > 0))
-    return `the DNS epoch record names ${there}`;
+    return `the DNS epoch record points to ${there}`;
   const used = `the journal shows that clients have used ${there}`;
   if (last) return last.primaryRegion === there ? used : undefined;
   if (noted.outcome !== 'answered' || address.outcome !== 'answered') return 'the journal cannot be read';

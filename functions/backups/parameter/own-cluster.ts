@@ -3,7 +3,7 @@ import { clusterNamedBy } from '../../state/named-cluster.ts';
 import type { ReadCluster, Recalled } from '../watch/observation.ts';
 import { believedOf, isAbsent, type Judged } from './trust.ts';
 
-/** The first cluster of a Region, and its spare if it has one. */
+/** A Region's first cluster, and its spare if it has one. */
 export type OwnClusters = readonly [ReadCluster, ...ReadCluster[]];
 
 interface Sources extends Pick<Recalled, 'here' | 'cache' | 'noted'> {
@@ -12,8 +12,8 @@ interface Sources extends Pick<Recalled, 'here' | 'cache' | 'noted'> {
 }
 
 /**
- * The cluster of this Region that clients use, or used last. `isGuess`: nothing says which of two that is, so the Region
- * must publish neither. Pure.
+ * Returns the cluster in this Region that clients use or last used. `isGuess` means that there is no way to tell which
+ * of the two it is, so the Region must not publish either. Pure.
  */
 export const ownClusterOf = (sources: Sources): ReadCluster & { readonly isGuess: boolean } => {
   const { here, cache, judged, clusters } = sources;
@@ -21,7 +21,7 @@ export const ownClusterOf = (sources: Sources): ReadCluster & { readonly isGuess
   const [believed, noted] = [believedOf(judged)?.parameter, valueIfAnswered(sources.noted)].map((parameter) =>
     parameter?.primaryRegion === here ? clusterNamedBy(cache, parameter) : undefined,
   );
-  // People start anew by deleting the cluster and the parameters.
+  // An operator starts over by deleting the cluster and the parameters.
   const known = believed ?? (judged.length > 0 || exists(noted?.id) ? noted : undefined);
   const [first, spare] = clusters;
   return { ...(spare && known?.id === spare.id ? spare : first), isGuess: !known && exists(spare?.id) };

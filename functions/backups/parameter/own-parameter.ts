@@ -19,15 +19,17 @@ interface Occasion {
   readonly id: string;
   readonly member: MemberView;
   readonly now: Date;
-  /** An epoch that clients may have seen, although no parameter holds it. */
+  /** An epoch that clients may have seen, even though no parameter contains it. */
   readonly floor?: Epoch | undefined;
-  /** The value that clients should have, if the highest one may be an edit. */
+  /** The value that clients should have, in case the highest one is an edit. */
   readonly believed?: PublishedEndpoint | undefined;
-  /** Set by a restore. People ask for that, so it outranks a restore in a Region that cannot be read. */
+  /** Set by a restore. An operator requested it, so it outranks a restore in a Region that cannot be read. */
   readonly move?: Releases;
 }
 
-/** The value that points to a cluster of this Region. If the highest known value does so already, it keeps its epoch. */
+/**
+ * Builds the value that points to a cluster in this Region. If the highest known value already does, its epoch is kept.
+ */
 export const parameterHere = (
   subject: CacheHere & Pick<Observation, 'published'>,
   { id, member, now, floor, believed, move }: Occasion,
@@ -41,7 +43,8 @@ export const parameterHere = (
     highest?.primaryRegion === region && sameEpoch(highest.epoch, seen) && namesEndpointsOf(highest, member, tls);
   if (isRight && (at === undefined || unread.length === 0)) return highest;
   const epoch = move ? epochOfMove(seen, { region, unread, at }) : nextEpoch(seen, region);
-  // New endpoints of the same cluster are no move. Backups are judged by the time since which clients use a cluster.
+  // New endpoints for the same cluster are not a cutover. Backups are evaluated against the time that clients started
+  // using a cluster.
   const last = believed ?? highest;
   const isUsed = last !== undefined && isSame(clusterNamedBy(subject.cache, last), { region, id });
   const since = isUsed && highestEpoch([last.epoch, floor])?.region === region ? last.promotedAt : undefined;

@@ -13,42 +13,48 @@ import type { PublishedResult } from '../../state/observation.ts';
 import { highestOf, namesEndpointsOf, samePublished, targetOf } from '../../state/published-parameter.ts';
 import { isSame } from '../clusters.ts';
 
-/** The value of one Region's parameter. People can write it, so it counts only as far as other sources agree. */
+/** One Region's parameter value. Users can write to it, so it is trusted only as far as other sources confirm it. */
 export interface Found {
   readonly region: Region;
   readonly parameter: PublishedEndpoint;
 }
 
-/** `why` continues a sentence about the parameter. */
+/** `why` completes a sentence about the parameter. */
 export type Verdict =
-  /** It may be copied. */
+  /** The value may be copied. */
   | { readonly verdict: 'confirmed' }
-  /** A source does not answer. It is believed, and not copied. */
+  /** A source is not responding. The value is trusted but not copied. */
   | { readonly verdict: 'unknown'; readonly why: string }
-  /** Its Region did not publish it, but its cluster may be real: perhaps that Region's own parameter was replaced. */
+  /**
+   * The Region that it points to did not publish it, but its cluster may be real, because that Region's parameter may
+   * have been replaced.
+   */
   | { readonly verdict: 'disowned'; readonly why: string }
-  /** ElastiCache or the configuration contradicts it. `replaced`: the last true value, if this one is certainly an edit. */
+  /**
+   * ElastiCache or the configuration contradicts it. `replaced` is the last valid value, if this one is certainly an
+   * edit.
+   */
   | { readonly verdict: 'refuted'; readonly why: string; readonly replaced?: PublishedEndpoint };
 
 export type Judged = Found & Verdict;
 export type Doubted = Extract<Judged, { readonly why: string }>;
 type Contradicted = Extract<Judged, { readonly verdict: 'disowned' | 'refuted' }>;
 
-/** What the Region that a parameter names says itself. */
+/** The sources in the Region that a parameter points to. */
 interface Sources {
   readonly cache: Pick<BackedUpCache, 'access'> & WithClusters;
   readonly published: ReadonlyMap<Region, PublishedResult>;
-  /** The earlier versions of its parameter. */
+  /** The earlier versions of that Region's parameter. */
   readonly earlier: readonly PublishedEndpoint[];
-  /** The last value that the judging Region has confirmed. */
+  /** The last value that the evaluating Region confirmed. */
   readonly noted?: PublishedEndpoint | undefined;
-  /** The cluster that the parameter names. Undefined if ElastiCache was not asked. */
+  /** The cluster that the parameter points to. Undefined if ElastiCache was not queried. */
   readonly member: CallResult<MemberView> | undefined;
 }
 
 /**
- * A parameter is confirmed if the Region that it names published it, and ElastiCache there reports its endpoints (N15,
- * N23). A Region whose parameter was deleted or garbled cannot deny a copy. Pure.
+ * A parameter is confirmed if the Region that it points to published it and ElastiCache in that Region reports its
+ * endpoints (N15, N23). A Region whose parameter was deleted or corrupted cannot contradict a copy. Pure.
  */
 export const judgeParameter = (parameter: PublishedEndpoint, sources: Sources): Verdict => {
   const { cache, published, earlier } = sources;
@@ -58,67 +64,74 @@ export const judgeParameter = (parameter: PublishedEndpoint, sources: Sources): 
   const original = valueIfAnswered(theirs);
   const verdict = judgeEndpoints(parameter, sources);
   const isDisowned = original !== undefined && ![original, ...earlier].some((each) => samePublished(each, parameter));
-  if (isDisowned && verdict.verdict !== 'refuted') return { verdict: 'disowned', why: `${there} did not publish that` };
+  if (isDisowned && verdict.verdict !== 'refuted')
+    return { verdict: 'disowned', why: `${there} did not publish that value` };
   const replaced = isForeign(parameter) && highestOf(earlier.filter((each) => !isForeign(each)));
   if (verdict.verdict === 'refuted' && replaced) return { ...verdict, replaced };
   if (verdict.verdict !== 'confirmed' || !theirs || theirs.outcome === 'answered' || 'garbled' in theirs)
     return verdict;
-  return unknown(`the parameter of ${there} cannot be read: ${theirs.detail}`);
+  return unknown(`the parameter in ${there} cannot be read: ${theirs.detail}`);
 };
 
-/** No restore publishes such a host. Any other may be that of a deleted cluster, or of another configuration. */
+/**
+ * Whether the host is one that no restore would publish. Any other host may belong to a deleted cluster or to another
+ * configuration.
+ */
 export const isForeign = (parameter: PublishedEndpoint): boolean => groupIdOf(targetOf(parameter)) === undefined;
 
 const judgeEndpoints = (parameter: PublishedEndpoint, { cache, published, noted, member }: Sources): Verdict => {
   const there = parameter.primaryRegion;
   const { id } = clusterNamedBy(cache, parameter);
   const isMove = noted !== undefined && noted.primaryRegion !== there;
-  // A Region may not answer for hours. For that long, a false move would disqualify the backups of the cluster in use.
+  // A Region may be unresponsive for hours, and a false cutover would disqualify the active cluster's backups for that
+  // whole time.
   if (isMove && member?.outcome !== 'answered' && hasForeignHost(parameter, targetOf(noted)))
-    return refuted('no restore publishes a host outside ElastiCache');
-  if (!member) return unknown(`${there} does not answer`);
+    return refuted('a restore never publishes a host outside ElastiCache');
+  if (!member) return unknown(`${there} is not responding`);
   if (isAbsent(member)) {
-    // If every Region agrees, clients were moved there before the cluster was deleted. People decide what follows.
+    // If every Region agrees, clients were moved there before the cluster was deleted. An operator decides what to do
+    // next.
     const isShared = [...published.values()]
       .map(valueIfAnswered)
       .every((each) => !each || samePublished(each, parameter));
-    // A Region that cannot be read agrees with nothing. Without the journal, only the host can show an edit.
+    // An unreadable Region does not count as agreeing. Without the journal, only the host can reveal an edit.
     const isNew =
       (noted ? !isSame(clusterNamedBy(cache, noted), { region: there, id }) : isForeign(parameter)) &&
       [...published.values()].some(({ outcome }) => outcome !== 'answered');
     return (isShared && !isNew ? unknown : refuted)(`there is no cluster ${id} in ${there}`);
   }
   if (member.outcome !== 'answered') return unknown(`${id} in ${there} cannot be read: ${member.detail}`);
-  if (cache.access.tls && !parameter.tls) return refuted('it says no TLS, which the configuration asks for');
-  // When TLS is turned on, the Regions are deployed one after the other. So a parameter may have it first.
+  if (cache.access.tls && !parameter.tls) return refuted('it disables TLS, which the configuration requires');
+  // When TLS is enabled, the Regions are deployed one at a time, so a parameter may specify TLS before the local
+  // configuration does.
   return namesEndpointsOf(parameter, member.value, parameter.tls)
     ? { verdict: 'confirmed' }
-    : refuted(`ElastiCache reports other endpoints for ${id}`);
+    : refuted(`ElastiCache reports different endpoints for ${id}`);
 };
 
-/** Whether ElastiCache said that there is no such cluster. */
+/** Whether ElastiCache reported that the cluster does not exist. */
 export const isAbsent = (member: CallResult<MemberView>): boolean =>
   member.outcome === 'refused' && isNoSuchCluster(member.code);
 
 const refuted = (why: string): Verdict => ({ verdict: 'refuted', why });
 const unknown = (why: string): Verdict => ({ verdict: 'unknown', why });
 
-/** Whether a parameter lies in the Region that it names. Otherwise it is a copy. */
+/** Whether a parameter is stored in the Region that it points to. Otherwise it is a copy. */
 export const isOriginal = ({ region, parameter }: Found): boolean => region === parameter.primaryRegion;
 
-/** The highest epoch first. Within one epoch, the original comes before its copy. */
+/** Sorts the highest epoch first. Within an epoch, the original comes before its copy. */
 const highestFirst = (a: Found, b: Found): number =>
   compareEpochs(b.parameter.epoch, a.parameter.epoch) || Number(isOriginal(b)) - Number(isOriginal(a));
 
-/** Whether a source that answered speaks against a parameter. */
+/** Whether a source that responded contradicts a parameter. */
 export const isContradicted = (judged: Judged): judged is Contradicted =>
   judged.verdict === 'disowned' || judged.verdict === 'refuted';
 
-/** The parameter that says which cluster clients shall use: the highest that nothing contradicts. */
+/** Returns the parameter that determines which cluster clients should use: the highest one that nothing contradicts. */
 export const believedOf = (judged: readonly Judged[]): Judged | undefined =>
   judged.toSorted(highestFirst).find((each) => !isContradicted(each));
 
-/** A contradicted parameter that no higher one has replaced. Clients that read it follow it. */
+/** Returns a contradicted parameter that no higher one has superseded. Clients that read it still follow it. */
 export const misleadingOf = (judged: readonly Judged[]): Doubted | undefined => {
   const believed = believedOf(judged);
   return judged
@@ -126,6 +139,6 @@ export const misleadingOf = (judged: readonly Judged[]): Doubted | undefined => 
     .find(({ parameter }) => !believed || compareEpochs(parameter.epoch, believed.parameter.epoch) >= 0);
 };
 
-/** One sentence for people, without a capital and a full stop. */
+/** Describes a suspect parameter in one sentence, without a leading capital or a full stop. */
 export const doubtOf = ({ region, parameter, why }: Doubted): string =>
   `the parameter in ${region} points to ${targetOf(parameter)} (epoch ${formatEpoch(parameter.epoch)}), but ${why}`;

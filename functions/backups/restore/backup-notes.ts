@@ -6,7 +6,7 @@ import { doubtAbout, type FoundBackup, whyTooSmall } from '../choose-backup.ts';
 import { boundAt, isMostlyExpired } from '../contents.ts';
 import type { RestoreFacts } from './restore-facts.ts';
 
-/** What people should know of a backup before they restore it. */
+/** Returns the notes to read before restoring a backup. */
 export const notesOn = (manifest: Manifest, { now, test, request, found }: RestoreFacts): readonly string[] => {
   const { backup, dataFrom, doubt } = manifest;
   const ageMs = now.getTime() - Date.parse(dataFrom);
@@ -15,11 +15,11 @@ export const notesOn = (manifest: Manifest, { now, test, request, found }: Resto
     ...(test ? [] : ['It lacks all later writes. Keys that were deleted later come back, so finished jobs run again.']),
     keysNote(manifest, ageMs),
     ...(!test && found.some((each) => hasShrunkSince(manifest, each)) ? drainedQueueLines(request.cache) : []),
-    ...(doubt === undefined ? [] : [`The backup is in doubt: ${doubt}.`]),
+    ...(doubt === undefined ? [] : [`The backup is suspect: ${doubt}.`]),
   ];
 };
 
-/** What people can do about a backup that they have named, and that is not there. */
+/** Returns the advice for a requested backup that does not exist. */
 export const notesOnMissing = ({ request: { backup }, found }: RestoreFacts): readonly string[] =>
   backup === undefined || found.some(({ name }) => name === backup)
     ? []
@@ -27,7 +27,7 @@ export const notesOnMissing = ({ request: { backup }, found }: RestoreFacts): re
         `If ${backup} was deleted in the last 7 days, S3 still has its files. To recover them, see docs/backups.md#recover-a-deleted-backup`,
       ];
 
-/** Whether a later backup is in doubt, and much smaller. */
+/** Whether a later backup is suspect and much smaller. */
 const hasShrunkSince = (chosen: Manifest, { manifest: later }: FoundBackup): boolean =>
   later?.doubt !== undefined &&
   later.dataFrom > chosen.dataFrom &&
@@ -36,12 +36,12 @@ const hasShrunkSince = (chosen: Manifest, { manifest: later }: FoundBackup): boo
 const keysNote = (manifest: Manifest, ageMs: number): string => {
   const { keys, expiring } = manifest;
   const bound = boundAt(manifest, ageMs);
-  if (keys === undefined) return 'The keys of the backup were not counted.';
-  if (!bound) return `The backup has ${keys} keys; how many of them have expired is not known.`;
+  if (keys === undefined) return 'The keys in the backup were not counted.';
+  if (!bound) return `The backup has ${keys} keys, but it is unknown how many have expired.`;
   if (expiring === 0) return `The backup has ${keys} keys, of which none expires.`;
   if (bound.atMost === keys)
     return `${expiring} keys of the backup have a TTL, so some of its ${keys} keys may have expired.`;
   return isMostlyExpired(bound)
-    ? `Most of the backup has expired: a restore brings back ${boundText(bound)}.`
+    ? `Most keys in the backup have expired, so a restore brings back ${boundText(bound)}.`
     : `${expiring} keys of the backup have a TTL, so a restore brings back ${boundText(bound)}.`;
 };

@@ -1,39 +1,39 @@
 import type { ClusterView } from '../../backup-ports.ts';
 import type { RestoreRequest } from '../../contract/restore.ts';
 
-/** An id that a run may use in its Region. */
+/** A cluster ID that a run may use in its Region. */
 export interface Candidate {
   readonly id: string;
-  /** The cluster with that id, if it exists. */
+  /** The cluster with that ID, if it exists. */
   readonly cluster: ClusterView | undefined;
   /** Clients have written to that cluster. Undefined if the journal was not read. */
   readonly isUsed: boolean | undefined;
-  /** A parameter leads clients to that id. */
+  /** A parameter points clients to that ID. */
   readonly isNamed: boolean;
-  /** It is a spare that the other Region has not reported. */
+  /** The ID is a spare that the other Region has not reported. */
   readonly isUnknown: boolean;
 }
 
 export interface Choice {
   readonly request: Pick<RestoreRequest, 'clusterId' | 'existing'>;
-  /** The first id, and then the spare. */
+  /** The first ID, followed by the spare. */
   readonly candidates: readonly [Candidate, ...Candidate[]];
   /** The backup that the run would restore. */
   readonly backup: string | undefined;
-  /** No parameter says which cluster clients use. */
+  /** No parameter identifies the cluster that clients use. */
   readonly isUnpublished: boolean;
-  /** An earlier restore runs in this Region. */
+  /** An earlier restore is running in this Region. */
   readonly isBesideRun: boolean;
 }
 
 export interface Chosen extends Candidate {
-  /** The request must name one of the two clusters. */
+  /** The request must specify one of the two clusters. */
   readonly isAmbiguous?: true;
 }
 
 /**
- * The cluster on which a run works. A run that is started again chooses the same one, whatever its first attempt has
- * done. So a cluster that a restore has begun comes before a free id. Pure.
+ * Chooses the cluster that a run works on. A restarted run must choose the same cluster, however far its first attempt
+ * got, so a cluster that a restore has already started takes priority over a free ID. Pure.
  */
 export const chooseCluster = (choice: Choice): Chosen => {
   const { request, candidates } = choice;
@@ -41,7 +41,10 @@ export const chooseCluster = (choice: Choice): Chosen => {
   return asked ?? (request.existing ? toMoveTo(candidates) : toCreate(choice)) ?? candidates[0];
 };
 
-/** A command that is repeated must not move the clients back. So of two clusters, only one that awaits them is chosen. */
+/**
+ * Repeating a command must not move the clients back, so with two clusters, only one that is waiting for clients is
+ * chosen.
+ */
 const toMoveTo = (candidates: readonly Candidate[]): Chosen | undefined => {
   const [one, other] = candidates.filter(({ cluster }) => cluster);
   if (!one || !other) return one;
@@ -52,15 +55,15 @@ const toMoveTo = (candidates: readonly Candidate[]): Chosen | undefined => {
 const toCreate = ({ candidates, backup, isUnpublished, isBesideRun }: Choice): Candidate | undefined => {
   const isBegun = (each: Candidate): boolean =>
     each.cluster?.status === 'creating' || (awaitsClients(each) && (isBesideRun || each.cluster?.backup === backup));
-  // Clients may use any cluster that exists. A run on that id stops, and says so.
+  // Clients may be using any existing cluster. A run on that ID stops and explains why.
   const mayBeUsed = isUnpublished ? candidates.find((each) => each.cluster && !isBegun(each)) : undefined;
   const usable = candidates.filter(({ isUnknown }) => !isUnknown);
-  // A deleted cluster comes back under its id, so clients with a fixed host follow too.
+  // Prefer recreating a deleted cluster under its old ID, so that clients with a hard-coded host recover too.
   const free = usable.filter(({ cluster }) => !cluster).sort((a, b) => Number(b.isNamed) - Number(a.isNamed));
   return mayBeUsed ?? usable.find(isBegun) ?? free[0] ?? usable.find(({ isNamed }) => !isNamed);
 };
 
-/** A restore made the cluster, and no client has come. */
+/** Whether a restore created the cluster and no client has used it yet. */
 const awaitsClients = ({ cluster, isUsed, isNamed }: Candidate): boolean =>
   cluster?.backup !== undefined &&
   !isUsed &&

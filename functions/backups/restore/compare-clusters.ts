@@ -12,24 +12,26 @@ import type { FoundBackup } from '../choose-backup.ts';
 import { isSame } from '../clusters.ts';
 import { ownKeysPerShard } from '../contents.ts';
 
-/** The clusters of a cache share nothing. Whoever moves clients must know what each holds now. */
+/**
+ * A cache's clusters do not share any data, so an operator needs to know what each one contains before moving clients.
+ */
 
-/** What a cluster holds now. */
+/** A cluster with its current key count. */
 export interface Counted extends Cluster {
   readonly count: CallResult<{ readonly keys: number; readonly shards: number }>;
-  /** What it answered to a test write, if one was tried and refused. */
+  /** The error code, if a test write was attempted and rejected. */
   readonly refusal?: string | undefined;
 }
 
-/** One sentence for people. */
+/** Describes a cluster's key count in one sentence. */
 export const keysLine = ({ region, id, count, refusal }: Counted): string => {
   if (count.outcome !== 'answered')
-    return `The keys of ${id} in ${region} cannot be counted now: ${count.detail.replace(/\.$/, '')}.`;
-  const but = refusal === undefined ? '' : `, but answers ${describeRefusal({ refusal })}`;
-  return `${id} in ${region} holds ${count.value.keys} ${count.value.keys === 1 ? 'key' : 'keys'} now${but}.`;
+    return `Cannot currently count the keys in ${id} in ${region}: ${count.detail.replace(/\.$/, '')}.`;
+  const but = refusal === undefined ? '' : `, but returns ${describeRefusal({ refusal })}`;
+  return `${id} in ${region} currently holds ${count.value.keys} ${count.value.keys === 1 ? 'key' : 'keys'}${but}.`;
 };
 
-/** Whether a cluster is known to hold less than half the keys of another. */
+/** Whether a cluster is known to have fewer than half as many keys as another. */
 export const holdsFarLess = (cluster: Counted, other: Counted): boolean => {
   const [ours, theirs] = [valueIfAnswered(cluster.count), valueIfAnswered(other.count)];
   return ours !== undefined && theirs !== undefined && isFarLess(ours.keys, theirs);
@@ -41,13 +43,13 @@ export const isEmpty = ({ count }: Counted): boolean =>
 const isFarLess = (keys: number, other: { readonly keys: number; readonly shards: number }): boolean =>
   keys * 2 < other.keys - ownKeysPerShard * other.shards;
 
-/** What is known of a cluster that clients do not use. */
+/** The known facts about a cluster that clients do not use. */
 interface Leftover {
-  /** The backup from which it was made. */
+  /** The backup that it was restored from. */
   readonly origin: string | undefined;
-  /** Whether it has had clients. Undefined if its Region's journal was not read. */
+  /** Whether clients have used it. Undefined if its Region's journal was not read. */
   readonly isUsed: boolean | undefined;
-  /** Since when clients use another cluster. */
+  /** When clients moved to another cluster. */
   readonly promotedAt: string | undefined;
   readonly found: readonly FoundBackup[];
 }
@@ -55,31 +57,37 @@ interface Leftover {
 interface Moves {
   readonly cache: WithClusters;
   readonly parameter: PublishedEndpoint;
-  /** Earlier versions of this Region's parameter, the newest first. */
+  /** Earlier versions of this Region's parameter, latest first. */
   readonly earlier: readonly PublishedEndpoint[];
 }
 
-/** When clients left a cluster. They may have moved again since. If no version names it, they left before all of them. */
+/**
+ * Returns when clients left a cluster. They may have moved again since. If no version points to the cluster, they left
+ * before the oldest version.
+ */
 export const leftAt = (cluster: Cluster, { cache, parameter, earlier }: Moves): string | undefined => {
   const versions = [parameter, ...earlier.filter(({ epoch }) => compareEpochs(epoch, parameter.epoch) < 0)];
   const last = versions.findIndex((each) => isSame(clusterNamedBy(cache, each), cluster));
   return versions.at(last > 0 ? last - 1 : last)?.promotedAt;
 };
 
-/** The time after which such a cluster lacks the writes of the clients. Undefined if nothing shows it. */
+/** Returns the time after which an unused cluster is missing client writes, or undefined if it cannot be determined. */
 export const dataTimeOf = ({ origin, isUsed, promotedAt, found }: Leftover): string | undefined => {
   if (origin === undefined) return promotedAt;
-  // The backup may have been deleted since. Its name has the minute in which its run began.
+  // The backup may have been deleted since, but its name contains the minute in which its run began.
   const named = origin.replace(/^.*-(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)$/, '$1-$2-$3T$4:$5:00.000Z');
   const restored = found.find(({ name }) => name === origin)?.manifest?.dataFrom ?? named;
   if (restored === origin) return promotedAt;
   return isUsed !== false && promotedAt !== undefined && promotedAt > restored ? promotedAt : restored;
 };
 
-/** A restore is noted within this time after the parameter has changed. */
+/** A restore is recorded within this time after the parameter changes. */
 const notedWithinMs = 10 * minuteMs;
 
-/** The backup for which clients left such a cluster, if that was a rollback. The cluster then holds what people undid. */
+/**
+ * Returns the backup that clients were rolled back to when they left an unused cluster, if any. The cluster then
+ * contains the data that the rollback discarded.
+ */
 export const rolledBackTo = (leftover: Leftover): string | undefined => {
   const { promotedAt, found } = leftover;
   if (promotedAt === undefined || dataTimeOf(leftover) !== promotedAt) return undefined;
@@ -88,52 +96,56 @@ export const rolledBackTo = (leftover: Leftover): string | undefined => {
     .find(({ usedAt }) => usedAt >= promotedAt && Date.parse(usedAt) - Date.parse(promotedAt) < notedWithinMs)?.backup;
 };
 
-/** One sentence for people. */
+/** Describes a cluster's missing writes in one sentence. */
 export const ageLine = (id: string, dataFrom: string): string =>
-  `${id} lacks the writes since ${dateOf(dataFrom)}, unless you have copied them.`;
+  `${id} is missing all writes since ${dateOf(dataFrom)}, unless you have copied them.`;
 
-/** Names a backup that was made after clients had left a cluster, however soon. */
+/** Mentions any backup that was created after clients left a cluster, however soon after. */
 export const newerLines = (backup: Manifest | undefined, dataFrom: string): readonly string[] =>
   backup && Date.parse(backup.dataFrom) > Date.parse(dataFrom)
-    ? [`The backup ${backup.backup} is newer. It holds what clients used at ${dateOf(backup.dataFrom)}.`]
+    ? [`The backup ${backup.backup} is newer. It contains the data that clients had at ${dateOf(backup.dataFrom)}.`]
     : [];
 
-/** The backup that follows a move is a little newer than the cluster that clients left, and no reason to avoid that. */
+/**
+ * The backup that follows a cutover is slightly newer than the cluster that clients left, which is not a reason to
+ * avoid that cluster.
+ */
 export const isMuchNewer = (backup: Manifest, dataFrom: string): boolean =>
   Date.parse(backup.dataFrom) - Date.parse(dataFrom) > hourMs;
 
 export interface Move {
   readonly from: Counted;
   readonly to: Counted;
-  /** The newest backup. It stands for a cluster that cannot be counted. */
+  /** The latest backup, which substitutes for a cluster that cannot be counted. */
   readonly backup: Manifest | undefined;
-  /** The backup from which the cluster `to` was made. */
+  /** The backup that the `to` cluster was restored from. */
   readonly origin: string | undefined;
-  /** The time of the data in `to`, by `dataTimeOf`. */
+  /** The time of the data in `to`. See `getDataTime`. */
   readonly dataFrom?: string | undefined;
-  /** By `rolledBackTo`. */
+  /** See `findRollbackBackup`. */
   readonly leftFor?: string | undefined;
 }
 
-/** How `whyRisky` words `isFarLess`. */
+/** The wording that `describeCutoverRisk` uses for `isFarLess`. */
 export const farLess = 'less than half';
 
-/** Why people must accept a move of clients. Undefined if nothing speaks against it. */
+/** Returns the risk that an operator must accept before clients are moved, or undefined if there is none. */
 export const whyRisky = ({ from, to, backup, origin, dataFrom, leftFor }: Move): string | undefined => {
   const keys = valueIfAnswered(to.count)?.keys;
-  if (keys === undefined) return `what ${to.id} holds is not known`;
-  if (leftFor === emptyOrigin) return `clients left ${to.id} for an empty cache, and would get its keys back`;
-  if (leftFor !== undefined) return `clients left ${to.id} to go back to ${leftFor}, so it may hold damaged data`;
+  if (keys === undefined) return `the contents of ${to.id} are unknown`;
+  if (leftFor === emptyOrigin) return `clients left ${to.id} for an empty cache and would get its old keys back`;
+  if (leftFor !== undefined)
+    return `clients left ${to.id} to roll back to ${leftFor}, so it may contain corrupted data`;
   if (from.count.outcome === 'answered')
-    return holdsFarLess(to, from) ? `${to.id} holds ${farLess} the keys of ${from.id}` : undefined;
+    return holdsFarLess(to, from) ? `${to.id} holds ${farLess} as many keys as ${from.id}` : undefined;
   if (from.count.code === 'WRONGPASS')
-    return `${to.id} has another password than ${from.id}, so it may refuse the clients`;
+    return `${to.id} has a different password from ${from.id}, so it may reject the clients`;
   if (backup && dataFrom !== undefined && isMuchNewer(backup, dataFrom))
-    return `${to.id} lacks the writes since ${dateOf(dataFrom)}, and the backup ${backup.backup} has them until ${dateOf(backup.dataFrom)}`;
+    return `${to.id} is missing all writes since ${dateOf(dataFrom)}, while the backup ${backup.backup} includes them up to ${dateOf(backup.dataFrom)}`;
   if (backup?.keys === undefined) return undefined;
-  // A restore of the same backup would lack the keys that have expired too.
+  // A new restore of the same backup would also be missing the expired keys.
   const expected = backup.keys - (origin === backup.backup ? (backup.expiring ?? 0) : 0);
   return isFarLess(keys, { keys: expected, shards: backup.shards.length })
-    ? `${to.id} holds ${farLess} of the ${backup.keys} keys of the backup ${backup.backup}`
+    ? `${to.id} holds ${farLess} of the ${backup.keys} keys in the backup ${backup.backup}`
     : undefined;
 };

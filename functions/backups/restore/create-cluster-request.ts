@@ -12,16 +12,19 @@ interface Wanted {
   readonly cache: BackedUpCache;
   readonly region: string;
   readonly nodeType?: string | undefined;
-  /** The engine that the cache runs now. It counts if it is an upgrade. */
+  /** The engine that the cache currently runs. It is used only if it is an upgrade. */
   readonly runs?: Engine | undefined;
   readonly empty?: boolean | undefined;
-  /** The id, if it is not the first one. It and `testedBy` are the only differences between a test and a real restore. */
+  /**
+   * The ID, if it is not the Region's first one. The ID and `testedBy` are the only differences between a test and a
+   * real restore.
+   */
   readonly made?: Pick<ClusterOrder, 'replicationGroupId' | 'testedBy'> | undefined;
 }
 
 /**
- * The settings for the cluster that is created from a backup. Undefined if the configuration restores nothing in the
- * Region. Pure.
+ * Builds the create request for a cluster that is restored from a backup. Undefined if the Region has no restore
+ * settings. Pure.
  */
 export const clusterOrder = (
   backup: Pick<CompleteBackup, 'manifest' | 'bucket'>,
@@ -32,7 +35,7 @@ export const clusterOrder = (
   const { [region]: replicationGroupId } = cache.replicationGroups;
   if (!settings || replicationGroupId === undefined) return undefined;
   const { warmUp: _, testSchedule: __, spare: ___, ...given } = settings;
-  // ElastiCache refuses optional TLS with a password or a user group.
+  // ElastiCache rejects optional TLS in combination with a password or a user group.
   // https://github.com/cloudposse/terraform-aws-elasticache-redis/issues/239
   const isTlsOptional = manifest.settings?.isTlsOptional === true && cache.access.auth === 'none' && !given.userGroups;
   const tls = cache.access.tls || isTlsOptional;
@@ -63,7 +66,7 @@ export const clusterOrder = (
 };
 
 /**
- * Durability needs TLS and one of these node families. A cluster without durability is better than none.
+ * Durability requires TLS and one of these node families. A cluster without durability is better than no cluster.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Durability.Limitations.html
  */
 const durableFamilies = ['r8g', 'r7g', 'r6g', 'm8g', 'm7g', 'm6g', 'c8gn', 'c7gn'];
@@ -76,21 +79,24 @@ const keptOf = (manifest: Manifest, { nodeType, tls }: Pick<ClusterOrder, 'nodeT
 };
 
 /**
- * The destinations of logs are Regional, so a cluster gets those that the cache last had in its Region. The engine needs
- * no check: ElastiCache delivers logs from a certain version on, and a restore never takes an older one.
+ * Log destinations are Regional, so a cluster gets the ones that the cache last had in its Region. There is no need to
+ * check the engine: log delivery requires a minimum version, and a restore never downgrades.
  */
 const logsIn = (region: string, { settings, region: origin }: Manifest): KeptSettings => {
   const logs = region === origin ? settings?.logs : settings?.logsElsewhere;
   return logs ? { logs } : {};
 };
 
-/** What the backed-up cluster had, and the restored one lacks. Each is a part of a sentence. Pure. */
+/** Lists the settings that the backed-up cluster had and the restored one lacks, as sentence fragments. Pure. */
 export const lostSettings = ({ settings: had = {} }: Manifest, order: ClusterOrder): readonly string[] => {
   const isDefault = order.parameterGroup?.startsWith('default.') ?? true;
   return [
     had.durability && !order.kept?.durability && `durability (${had.durability})`,
     had.tls && !order.tls && 'TLS (set access.tls)',
-    had.isTlsOptional && order.tls && !order.kept?.isTlsOptional && 'connections without TLS (a login needs TLS)',
+    had.isTlsOptional &&
+      order.tls &&
+      !order.kept?.isTlsOptional &&
+      'connections without TLS (authentication requires TLS)',
     had.parameterGroup && isDefault && `the parameter group ${had.parameterGroup} (set parameterGroup)`,
     had.userGroup && !order.userGroups && `the user group ${had.userGroup} (set userGroups)`,
     had.kmsKey && !order.kmsKey && 'your own KMS key (set kmsKey)',
@@ -104,8 +110,8 @@ export const lostSettings = ({ settings: had = {} }: Manifest, order: ClusterOrd
 const slotCount = 16_384;
 
 /**
- * One slot range for each shard, as ElastiCache requires it. After a resharding, a shard may have several ranges. Then
- * the slots are spread evenly, and ElastiCache puts each key into the right shard.
+ * Returns one slot range per shard, as ElastiCache requires. After resharding, a shard may have several ranges. In that
+ * case the slots are spread evenly, and ElastiCache puts each key into the correct shard.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-seeding-redis.html
  */
 const rangesOf = (shards: CompleteBackup['manifest']['shards']): string[] => {
@@ -115,8 +121,8 @@ const rangesOf = (shards: CompleteBackup['manifest']['shards']): string[] => {
 };
 
 /**
- * The default parameter group with cluster mode enabled. It must be named, because ElastiCache otherwise creates a
- * cluster of one shard with cluster mode disabled.
+ * Returns the default parameter group for cluster mode enabled. It must be specified, because ElastiCache otherwise
+ * creates a single-shard cluster with cluster mode disabled.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/ParameterGroups.Engine.html
  */
 const groupOfClusters = ({ engine, engineVersion }: CompleteBackup['manifest']): string => {
@@ -126,7 +132,7 @@ const groupOfClusters = ({ engine, engineVersion }: CompleteBackup['manifest']):
 };
 
 /**
- * From version 6 on, ElastiCache reports a patch version, but does not accept one in a request.
+ * For version 6 and later, ElastiCache reports a patch version but does not accept one in a request.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/engine-versions.html
  */
 export const versionToAskFor = (version: string): string => {

@@ -4,19 +4,22 @@ import type { Restoration, RestoreRequest } from '../../contract/restore.ts';
 import { dateOf } from '../../shared/time.ts';
 import type { CompleteBackup, FoundBackup } from '../choose-backup.ts';
 
-/** A restore with `empty` creates a cluster with the settings of a backup, and none of its keys. All of this file is pure. */
+/** A restore with `empty` creates a cluster with a backup's settings but none of its keys. Pure. */
 
-/** The backup whose settings the cluster gets: the newest one, even if it is suspect or lacks a file. */
+/**
+ * Chooses the backup that provides the cluster's settings: the latest one, even if it is suspect or is missing a file.
+ */
 export const chooseSettings = (found: readonly FoundBackup[]): CompleteBackup | { readonly none: string } =>
   found
     .flatMap(({ manifest, ...backup }) => (manifest ? { ...backup, manifest } : []))
     .sort((a, b) => b.at - a.at)[0] ?? {
-    none: 'there is no backup here, and an empty cluster takes its settings from one',
+    none: 'there is no backup in this Region to provide the settings for an empty cluster',
   };
 
 /**
- * When clients got an empty cache that has no good backup yet. That cache is then the last known state, so a request that
- * names no backup starts empty again. Undefined for any other request, and if a good backup only lacks a file.
+ * Returns when clients were moved to an empty cache that has no good backup yet. That cache is the last known state, so
+ * a request that does not specify a backup starts empty again. Undefined for any other request, or if a good backup is
+ * only missing a file.
  */
 export const emptySince = (request: RestoreRequest, found: readonly FoundBackup[]): string | undefined =>
   request.backup !== undefined ||
@@ -27,24 +30,26 @@ export const emptySince = (request: RestoreRequest, found: readonly FoundBackup[
     ? undefined
     : found.find(({ rollback }) => rollback?.backup === emptyOrigin)?.rollback?.usedAt;
 
-/** What the description of a run's cluster names as its origin. */
+/** Returns the origin that a run writes into its cluster's description. */
 export const originOf = ({ empty, manifest }: Pick<Restoration, 'empty' | 'manifest'>): string | undefined =>
   empty ? emptyOrigin : manifest?.backup;
 
-/** What a request needs to continue with a cluster that is being created. */
+/** Returns the options that a request needs to resume with a cluster that is being created. */
 export const askedFor = (cluster: Pick<ClusterView, 'backup'> | undefined): Pick<Restoration, 'empty'> =>
   cluster?.backup === emptyOrigin ? { empty: true } : {};
 
-/** How a cluster is made, after "restored" or "created". */
+/** Describes a cluster's origin, for use after "restored" or "created". */
 export const fromText = (origin: string | undefined): string =>
   origin === emptyOrigin ? 'without data' : `from ${origin ?? 'no backup'}`;
 
-/** What people should know before clients get an empty cluster. */
+/** Returns the notes to read before clients are moved to an empty cluster. */
 export const notesOnEmpty = (settingsFrom: string, since: string | undefined): readonly string[] => [
-  ...(since === undefined ? [] : [`Clients got an empty cache on ${dateOf(since)}, and no good backup of it is here.`]),
+  ...(since === undefined
+    ? []
+    : [`Clients were moved to an empty cache on ${dateOf(since)}, and this Region has no good backup of it.`]),
   emptyLine,
-  'Every read is a cache miss at first, so your database takes the full load.',
-  'Once the clients have moved, a restore takes an earlier backup only if you name it.',
+  'At first, every read will be a cache miss, so your database will take the full load.',
+  'Once the clients have moved, a restore will use an earlier backup only if you specify it.',
   `The cluster gets the settings of the backup ${settingsFrom}.`,
 ];
 

@@ -1,10 +1,10 @@
 import type { Engine, Manifest } from '../../contract/manifest.ts';
 
-/** Which engine a restored cluster runs. All of this file is pure. */
+/** Determines the engine that a restored cluster runs. Pure. */
 
 /**
- * Positive if `a` is the later engine, and so loads the files of `b`. Valkey follows Redis OSS 7.1, the last version that
- * ElastiCache offers. A serverless cache names only its major version.
+ * Positive if `a` is the later engine and can therefore load files from `b`. Valkey comes after Redis OSS 7.1, the last
+ * Redis OSS version that ElastiCache offers. A serverless cache reports only its major version.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/VersionManagement.HowTo.html
  */
 export const compareEngines = (a: Engine, b: Engine): number => {
@@ -16,12 +16,14 @@ export const compareEngines = (a: Engine, b: Engine): number => {
   return ours.map((part, index) => part - Number(theirs[index])).find(Boolean) ?? 0;
 };
 
-/** The backup with the cache's present engine, if that was upgraded since. Otherwise the same object. */
+/**
+ * Returns the manifest with the cache's current engine if that has since been upgraded, and the same object otherwise.
+ */
 export const withUpgrade = (manifest: Manifest, present: Engine | undefined): Manifest =>
   present && compareEngines(present, manifest) > 0
     ? { ...manifest, engine: present.engine, engineVersion: present.engineVersion }
     : manifest;
 
-/** For example `Redis OSS 7.1`. */
+/** For example, `Redis OSS 7.1`. */
 export const engineText = ({ engine, engineVersion }: Engine): string =>
   `${engine === 'valkey' ? 'Valkey' : 'Redis OSS'} ${engineVersion.split('.', 2).join('.')}`;

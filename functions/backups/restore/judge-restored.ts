@@ -13,46 +13,47 @@ import { fromText, originOf } from './empty.ts';
 type Run = Pick<Restoration, 'test' | 'region' | 'replicationGroupId' | 'kind' | 'execution' | 'manifest' | 'empty'>;
 
 interface Clusters {
-  /** The cluster that the run makes. */
+  /** The cluster that the run creates. */
   readonly found: ClusterView | undefined;
-  /** For a test: the cluster of a real restore. */
+  /** For a test: the cluster that a real restore would use. */
   readonly real: ClusterView | undefined;
 }
 
 /**
- * Whether a run may go on with its cluster: undefined if so, and the end of a test that yields to another run. Throws
- * `RestoreFailed` if the cluster failed, or is not the one that the run ordered. Pure.
+ * Checks whether a run may continue with its cluster. Returns undefined if it may, or the final result for a test that
+ * yields to another run. Throws `RestoreFailed` if the cluster failed or is not the one that the run requested. Pure.
  */
 export const judgeCluster = (run: Run, { found, real }: Clusters): ClusterCheck | undefined => {
   const { test, replicationGroupId: id, execution } = run;
-  if (real) return { isOver: true, hasYielded: true, detail: 'a real restore has begun' };
+  if (real) return { isOver: true, hasYielded: true, detail: 'a real restore has started' };
   if (!found) throw new RestoreFailed(`${id} was deleted`);
-  if (test && found.testedBy === undefined) throw new RestoreFailed(`${id} exists, and no restore test made it`);
+  if (test && found.testedBy === undefined)
+    throw new RestoreFailed(`${id} exists but was not created by a restore test`);
   if (test && found.testedBy !== execution.name)
-    return { isOver: true, hasYielded: true, detail: `the test ${found.testedBy} began first` };
+    return { isOver: true, hasYielded: true, detail: `the test ${found.testedBy} started first` };
   if (found.status === 'deleting') throw new RestoreFailed(`${id} is being deleted. Wait until it is gone`);
   if (found.globalReplicationGroupId)
     throw new RestoreFailed(`${id} is a member of the Global Datastore ${found.globalReplicationGroupId}`);
   if (found.status.endsWith('failed')) throw new RestoreFailed(failedCluster(run, found.status));
   if (found.backup !== originOf(run))
-    throw new RestoreFailed(`${id} was made ${fromText(found.backup)}, not ${fromText(originOf(run))}`);
+    throw new RestoreFailed(`${id} was created ${fromText(found.backup)}, not ${fromText(originOf(run))}`);
   return undefined;
 };
 
-/** What people read about a cluster that ElastiCache could not create. It never had an endpoint, and so no clients. */
+/** Describes a cluster that ElastiCache could not create. It never had an endpoint, so it never had clients. */
 export const failedCluster = (
   run: Pick<Run, 'test' | 'region' | 'replicationGroupId' | 'kind'>,
   status: string,
 ): string => {
   const { test, region, replicationGroupId: id, kind } = run;
   return test
-    ? `${id} is ${status}. To see why, read its events: ${eventsOf(region, id)}`
+    ? `${id} is ${status}. To see why, check its events: ${eventsOf(region, id)}`
     : `${id} is ${status}. To see why, run \`${eventsOf(region, id)}\`. Delete it: ${awsText(deletionOf({ region, id, kind }))}`;
 };
 
 /**
- * The command that shows a week of a cluster's events. The cause may be in those of a node, whose id begins with the
- * cluster's. https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_DescribeEvents.html
+ * The command that lists a week of a cluster's events. The cause may be in the events of a node, whose ID begins with
+ * the cluster's ID. https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_DescribeEvents.html
  */
 const eventsOf = (region: string, id: string): string =>
   awsText(
@@ -63,22 +64,28 @@ const eventsOf = (region: string, id: string): string =>
 
 interface Contents {
   readonly shards: CallResult<readonly ShardReading[]>;
-  /** No parameter leads clients to the cluster. After a rollback one does, even before the run has published it. */
+  /**
+   * No parameter points clients to the cluster. After a rollback, a parameter does, even before the run has published
+   * it.
+   */
   readonly isUnused?: boolean;
-  /** A test of this cache must show that AWS has loaded all of the backup. */
+  /** A test of this cache must prove that AWS loaded the whole backup. */
   readonly needsProof?: boolean;
   readonly now: Date;
 }
 
 const afterMissingKeys = (run: Run, { isUnused = false, deleteIt = 'Delete it' }): string => {
   const { test, region, replicationGroupId: id, kind } = run;
-  if (test) return `Its events may say why: ${eventsOf(region, id)}`;
+  if (test) return `Its events may show why: ${eventsOf(region, id)}`;
   return isUnused
     ? `${deleteIt}: ${awsText(deletionOf({ region, id, kind }))}`
-    : 'Clients may use it already. Check its data, and restore another backup if that is wrong';
+    : 'Clients may already be using it. Check its data, and restore another backup if the data is wrong';
 };
 
-/** Whether the cluster holds its data, and for a test takes writes. Throws if keys are missing that never expire. Pure. */
+/**
+ * Checks that the cluster contains its data and, for a test, accepts writes. Throws if keys without a TTL are missing.
+ * Pure.
+ */
 export const judgeShards = (run: Run, { shards: read, isUnused, needsProof, now }: Contents): ClusterCheck => {
   const { test, replicationGroupId: id, manifest, execution } = run;
   const notYet = (why: string) => ({ isOver: false, detail: `${id} is available, but ${why}` });
@@ -86,37 +93,38 @@ export const judgeShards = (run: Run, { shards: read, isUnused, needsProof, now 
   const shards = read.value;
   const failing = shards.find(({ keys, wrote }) => keys === undefined || (test && !wrote));
   if (failing)
-    return notYet(`${failing.keys === undefined ? 'cannot be read' : 'takes no write'}: ${whyFailed(failing)}`);
+    return notYet(`${failing.keys === undefined ? 'cannot be read' : 'does not accept writes'}: ${whyFailed(failing)}`);
 
   const keys = shards.reduce((sum, shard) => sum + Number(shard.keys), 0);
   if (manifest?.hasHeartbeat && keys <= ownKeysPerShard && !shards.some(({ heartbeat }) => heartbeat)) {
     const next = afterMissingKeys(run, { isUnused, deleteIt: 'Unless you move clients to it, delete it' });
     throw new BackupNotLoaded(`${id} is empty, although its backup has a key that never expires. ${next}`);
   }
-  // Unless the manifest says how many keys expire, all of them may have.
+  // If the manifest does not say how many keys have a TTL, all of them may have expired.
   const { keys: counted = 0, expiring = counted } = { ...manifest };
   const lasting = counted - expiring;
   if (keys * 2 < lasting)
     throw new RestoreFailed(
-      `${id} has ${keys} keys, and ${lasting} of its backup never expire. ${afterMissingKeys(run, { isUnused })}`,
+      `${id} has ${keys} keys, but its backup has ${lasting} that never expire. ${afterMissingKeys(run, { isUnused })}`,
     );
   const isShort = needsProof && manifest && keys < counted && !isWhole(keys, manifest);
-  const lacks = `${id} has ${keys} of the backup's ${counted} keys. The others have expired, or AWS has not loaded them.`;
+  const lacks = `${id} has ${keys} of the backup's ${counted} keys. The rest either expired or were not loaded by AWS.`;
   const found = { isOver: true, keys, ...(isShort && { lacks }) };
   if (!test || !manifest) return { ...found, detail: `${id} has ${keys} keys` };
 
-  // The backup of a datastore holds our own heartbeats.
+  // A datastore's backup contains the orchestrator's own heartbeats, which do not count as data.
   const isDataProven = needsProof ? isWhole(keys, manifest) : keys > shards.filter(({ heartbeat }) => heartbeat).length;
   const startedAt = Date.parse(execution.startedAt);
   const rtoSeconds = Math.round((now.getTime() - startedAt) / 1000);
   const rpoSeconds = Math.round((startedAt - Date.parse(manifest.dataFrom)) / 1000);
-  const detail = `${id} took a write, and has ${keys} keys${isDataProven ? '' : ': data not proven'}`;
+  const detail = `${id} accepted a write and has ${keys} keys${isDataProven ? '' : ': data not proven'}`;
   return { ...found, detail, measured: { rtoSeconds, rpoSeconds, isDataProven } };
 };
 
 /**
- * Whether a cluster has so many keys that each file must have been loaded: less than half of an average file is missing.
- * Keys that expire, or may do so, prove nothing by their absence. A later test, right after a backup, finds more of them.
+ * Whether a cluster has enough keys to prove that every file was loaded: less than half of an average file is missing.
+ * Missing keys that have or may have a TTL prove nothing. A later test, run right after a backup, will find more of
+ * them.
  */
 const isWhole = (keys: number, { keys: counted, shards: files }: Manifest): boolean =>
   counted !== undefined && keys > ownKeysPerShard && keys > counted * (1 - 1 / (2 * files.length));

@@ -3,18 +3,19 @@ import type { ClusterOrder } from '../../contract/restore.ts';
 import { canonical } from '../../state/published-parameter.ts';
 import { compareEngines, engineText } from './engine.ts';
 
-/** One way to order a cluster. `without` names what it gives up, as parts of a sentence. */
+/** One way to create a cluster. `without` lists the settings that it omits, as sentence fragments. */
 export interface Attempt {
   readonly order: ClusterOrder;
   readonly without: readonly string[];
 }
 
 /**
- * The orders to try, the complete one first: neither tags nor log delivery may cost a restore. An organisation may
- * demand tags that the old cluster lacked, so the deployment's own come before none.
+ * Lists the create requests to try, starting with the complete one, because neither tags nor log delivery may cause a
+ * restore to fail. An organisation may require tags that the old cluster lacked, so the deployment's tags are tried
+ * before no tags.
  *
- * A test gets only the deployment's tags, and so proves what a real restore can fall back on. With the cache's tags and
- * logs it would show in the dashboards of production, and a policy that protects by tag could forbid its deletion. Pure.
+ * A test gets only the deployment's tags, which proves that a real restore's fallback works. With the cache's tags and
+ * logs, it would appear in production dashboards, and a tag-based protection policy could prevent its deletion. Pure.
  */
 export const attemptsAt = (order: ClusterOrder, ofDeployment: Tags = {}): readonly Attempt[] => {
   const { kept = {}, testedBy } = order;
@@ -34,8 +35,8 @@ export const attemptsAt = (order: ClusterOrder, ofDeployment: Tags = {}): readon
 };
 
 /**
- * An upgraded engine may not cost a restore either: the Region may not offer it, or the parameter group may not fit it.
- * `ofBackup` is the same order with the engine of the backup. Pure.
+ * An engine upgrade must not cause a restore to fail either. The Region may not offer the new engine, or the parameter
+ * group may not match it. `ofBackup` is the same request with the backup's engine. Pure.
  */
 export const attemptsWithoutUpgrade = (
   { order, ofBackup }: Readonly<Record<'order' | 'ofBackup', ClusterOrder>>,
@@ -49,8 +50,9 @@ export const attemptsWithoutUpgrade = (
       }));
 
 /**
- * Whether a refusal may be due to the engine, tags or log delivery. Those share their codes with other mistakes, so only the codes
- * are known that are about something else. Capacity may return between two calls, and that must not cost the tags.
+ * Whether a rejection may be due to the engine, tags or log delivery. These share their error codes with other
+ * mistakes, so only the codes that are clearly about something else can be ruled out. Capacity may return between two
+ * calls, and the cluster must not lose its tags because of that.
  */
 export const mayBeAboutExtras = (refusal: string): boolean =>
   !/^(Insufficient|(Cluster|Node)\w*Quota|(Cache\w+|User)GroupNotFound|Invalid(UserGroup|VPCNetwork)State)/.test(

@@ -28,7 +28,7 @@ import { isServing, type RestoreFacts } from './restore-facts.ts';
 import { costOfTest } from './test-notes.ts';
 import { changeWarnings, limitsText } from './warnings.ts';
 
-/** What a restore would do, the obstacles that stop it, and notes that people should read first. */
+/** What a restore would do, the blockers that stop it (`obstacles`), and the notes to read first. */
 export interface Plan {
   readonly obstacles: readonly string[];
   readonly notes: readonly string[];
@@ -36,11 +36,11 @@ export interface Plan {
   readonly isInPlace?: true;
   readonly isFirstUseOfEmpty?: true;
   readonly backup?: CompleteBackup;
-  /** The warnings among the notes. */
+  /** The notes that are warnings. */
   readonly findings?: Finding[];
 }
 
-/** Pure. `orderOf` returns the settings of the cluster that a backup becomes here. */
+/** Plans a restore. `buildRequest` returns the create request for restoring a backup in this Region. Pure. */
 export const planRestore = (
   facts: RestoreFacts,
   orderOf: (backup: CompleteBackup) => ClusterOrder | undefined,
@@ -51,7 +51,7 @@ export const planRestore = (
   const notes = [
     ...(run
       ? [
-          `Another restore began in ${run.region} at ${timeOf(run.startedAt)}: the execution ${executionNameOf(run.arn)}.`,
+          `Another restore started in ${run.region} at ${timeOf(run.startedAt)} (execution ${executionNameOf(run.arn)}).`,
         ]
       : []),
     ...plan.notes,
@@ -69,10 +69,10 @@ const planOf: typeof planRestore = (facts, orderOf) => {
   const backup = request.empty ? chooseSettings(found) : chooseBackup(found, request.backup);
   if ('none' in backup) return { obstacles: [backup.none], notes: [...notesOnMissing(facts), ...offerOfEmpty(facts)] };
   const order = orderOf(backup);
-  if (!order) return { obstacles: [`nothing is configured for a restore in ${region}`], notes: [], backup };
+  if (!order) return { obstacles: [`no restore is configured in ${region}`], notes: [], backup };
   const blocked = cluster && !facts.test ? inTheWay(cluster, order.backup, facts) : undefined;
   const obstacle = facts.test ? whyNoTest(facts.test, facts) : (whyNotSpare(facts) ?? blocked?.obstacle);
-  // People who name a node type know its size.
+  // An operator who specifies a node type already knows its size.
   const changes = changeWarnings(order, { present: { ...facts.present }, manifest: backup.manifest }).filter(
     ({ subject }) => subject !== 'nodeType' || request.nodeType === undefined,
   );
@@ -87,7 +87,7 @@ const planOf: typeof planRestore = (facts, orderOf) => {
       ...notesOnCluster(order, { ...facts, manifest: backup.manifest }),
       ...(request.empty ? [] : notesOnChoice(backup, facts)),
       ...(isResumed
-        ? [`${id} was ordered ${request.empty ? 'without data' : 'from this backup'} earlier. The run uses it.`]
+        ? [`${id} was already requested ${request.empty ? 'without data' : 'from this backup'}. The run will use it.`]
         : []),
     ],
     ...(changes.length > 0 && { findings: changes }),
@@ -99,11 +99,13 @@ const planOf: typeof planRestore = (facts, orderOf) => {
 const whyNotNow = ({ request, emptySince, region, run, test, copyOf }: RestoreFacts): string | undefined => {
   if (request.empty && copyOf !== undefined) return `a copy of the datastore ${copyOf} is of no use without data`;
   if (!run || test) return undefined;
-  // Whichever of two restores ended first would get the clients, perhaps with the keys that people want to be rid of.
-  if (run.region !== region) return `a restore is under way in ${run.region}. Wait for it, or stop its execution`;
+  // Whichever of two restores finished first would get the clients, possibly with the very keys that the operator wants
+  // to discard.
+  if (run.region !== region)
+    return `a restore is in progress in ${run.region}. Wait for it to finish, or stop its execution`;
   return run.asked.existing || emptySince !== undefined || !run.asked.empty === !request.empty
     ? undefined
-    : `a restore ${request.empty ? 'from a backup' : 'without data'} is under way. Wait for it, or stop its execution`;
+    : `a restore ${request.empty ? 'from a backup' : 'without data'} is in progress. Wait for it to finish, or stop its execution`;
 };
 
 const offerOfEmpty = ({ request, found, copyOf }: RestoreFacts): readonly string[] =>
@@ -121,18 +123,20 @@ const notesOnCluster = (
     ...(order.nodeType ? [`The node type of the restored cluster is ${order.nodeType}.`] : []),
     ...(compareEngines(order, manifest) > 0
       ? [
-          `The cache was upgraded from ${engineText(manifest)} after the backup, so the run asks for ${engineText(order)}.`,
+          `The cache was upgraded from ${engineText(manifest)} after the backup, so the run requests ${engineText(order)}.`,
         ]
       : []),
     ...(order.kept?.limits ? [`The restored cache has ${limitsText(order.kept.limits)}.`] : []),
     ...(test ? [costOfTest(order, manifest)] : []),
     ...(isIdOfNode && !test && !(cluster?.backup && facts.isUsed) ? [anotherHost] : []),
-    ...(lost.length > 0 ? [`The restored cluster lacks what the cache had: ${lost.join(', ')}.`] : []),
+    ...(lost.length > 0
+      ? [`The restored cluster lacks these features of the original cache: ${lost.join(', ')}.`]
+      : []),
   ];
 };
 
 const anotherHost =
-  'A lone node comes back as a replication group, which has another host despite the same id. Clients with the host of the node stay down until you change it.';
+  'A standalone node is restored as a replication group, which has a different host even though the ID is the same. Clients that use the old host will stay down until you update it.';
 
 const notesOnChoice = (
   backup: CompleteBackup,
@@ -140,40 +144,40 @@ const notesOnChoice = (
 ): readonly string[] => {
   const others = found
     .filter((each) => isComplete(each) && each.name !== backup.name)
-    .map(({ name, manifest }) => (manifest?.doubt ? `${name} (in doubt)` : name));
+    .map(({ name, manifest }) => (manifest?.doubt ? `${name} (suspect)` : name));
   const newer = request.backup === undefined ? whyNoNewer(found, backup) : undefined;
   return [
     ...(isUnproven && !test ? [`${unprovenLine(request.cache)}.`] : []),
     ...(request.dryRun && others.length > 0 ? [`Other backups here: ${others.join(', ')}.`] : []),
     ...(request.test && (request.backup ?? request.nodeType) ? [notCounted] : []),
-    ...(newer === undefined ? [] : [`Newer backups were not chosen: ${newer}.`]),
+    ...(newer === undefined ? [] : [`Newer backups were skipped: ${newer}.`]),
   ];
 };
 
-/** A request with `existing`. */
+/** Plans a request with `existing`. */
 const planMove = (facts: RestoreFacts): Plan => {
   const { request, replicationGroupId: id, cluster, found, sides, isUsed, promotedAt } = facts;
   const why = whyNoMove(facts);
   if (why !== undefined) return { obstacles: [why], notes: [] };
   const origin = cluster?.backup;
   const leftover = { origin, isUsed, promotedAt, found };
-  // Without the journal, only the count shows whether clients have filled the cluster.
+  // Without the journal, only the key count shows whether clients have filled the cluster.
   const isEmpty = origin === emptyOrigin && !(isUsed ?? (sides && !holdsNothing(sides.to)));
   const dataFrom = sides && !isEmpty ? dataTimeOf(leftover) : undefined;
   const backup = newestBackup(found)?.manifest;
-  // A backup stands only for a cluster that cannot be counted.
+  // A backup substitutes only for a cluster that cannot be counted.
   const instead = sides?.from.count.outcome === 'answered' ? undefined : backup;
   const notes = [
     ...(sides ? [keysLine(sides.to), keysLine(sides.from)] : []),
     ...(dataFrom === undefined ? [] : [ageLine(id, dataFrom), ...newerLines(instead, dataFrom)]),
-    isEmpty ? emptyLine : `Nothing is restored or copied. Clients get the data that ${id} holds.`,
+    isEmpty ? emptyLine : `Nothing is restored or copied. Clients get the data that is currently in ${id}.`,
   ];
   const move = { backup, origin, dataFrom, leftFor: rolledBackTo(leftover) };
   const risk = sides && (isEmpty ? `${id} was created without data` : whyRisky({ ...sides, ...move }));
   const plan = { obstacles: [], notes, ...(isEmpty && ({ isFirstUseOfEmpty: true } as const)) };
   if (risk === undefined) return plan;
   return request.accept
-    ? { ...plan, notes: [...notes, `The request accepts that ${risk}.`] }
+    ? { ...plan, notes: [...notes, `The request accepts this risk: ${risk}.`] }
     : { obstacles: [risk], notes, needsAccept: true };
 };
 
@@ -183,16 +187,16 @@ const notReported = ({ id }: Pick<Candidate, 'id'>): string =>
 const whyNotSpare = ({ candidates, replicationGroupId: id }: RestoreFacts): string | undefined =>
   candidates?.some((each) => each.id === id && each.isUnknown) ? notReported({ id }) : undefined;
 
-const notCounted = 'This test names a backup or a node type, so it does not count as the last test.';
+const notCounted = 'This test specifies a backup or a node type, so it does not count as the last test.';
 
 const whyNoMove = (facts: RestoreFacts): string | undefined => {
   const { cluster, replicationGroupId: id, region, copyOf, misleading, candidates = [] } = facts;
-  if (copyOf !== undefined) return `a copy of the datastore ${copyOf} gets no clients`;
+  if (copyOf !== undefined) return `a copy of the datastore ${copyOf} cannot serve clients`;
   if (facts.isAmbiguous) {
     const ids = candidates.map((each) => `${each.id}${each.isNamed ? ' (in use)' : ''}`);
-    return `${region} has two clusters, ${ids.join(' and ')}. Name one with --cluster-id ("clusterId")`;
+    return `${region} has two clusters, ${ids.join(' and ')}. Specify one with --cluster-id ("clusterId")`;
   }
-  // A run may publish the serving cluster again, to replace a wrong parameter.
+  // A run may republish the active cluster to replace a wrong parameter.
   if (isServing(facts) && !misleading) return `clients already use ${id} in ${region}`;
   if (!cluster) return `there is no cluster ${id} in ${region}`;
   if (cluster.status.endsWith('failed')) return `${id} is ${cluster.status}`;

@@ -1,15 +1,15 @@
 import type { Present, RestoreCheck } from '../../contract/restore-checks.ts';
 import type { FoundBackup } from '../choose-backup.ts';
 
-/** What the last check saw of the cache, unless a backup has seen it since. Pure. */
+/** Returns the cache's state at the last check, unless a backup is more recent. Pure. */
 export const seenSince = (dataFrom: string | undefined, check: RestoreCheck | undefined): Present | undefined =>
   check?.present && (dataFrom === undefined || Date.parse(check.present.seenAt) > Date.parse(dataFrom))
     ? check.present
     : undefined;
 
 /**
- * The cache as it last was. A lost Region does not describe it, nor does ElastiCache after a deletion. Then the last check
- * stands in, or the newest backup for the engine. Pure.
+ * Returns the cache's last known state. It cannot be described if its Region is lost or it was deleted, in which case
+ * the last check is used instead, or the latest backup for the engine. Pure.
  */
 export const lastKnown = (
   read: Present,

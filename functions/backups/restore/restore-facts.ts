@@ -7,50 +7,52 @@ import type { Doubted } from '../parameter/trust.ts';
 import type { Candidate } from './choose-cluster.ts';
 import type { Move } from './compare-clusters.ts';
 
-/** The facts on which the plan of a restore is based. */
+/** The facts that a restore plan is based on. */
 export interface RestoreFacts {
   readonly deployment: Deployment;
   readonly request: RestoreRequest;
-  /** Set if the request has `empty` only because of an earlier empty restore, at this time. */
+  /** The time of an earlier empty restore, if that is the only reason that the request has `empty`. */
   readonly emptySince?: string | undefined;
   readonly region: string;
   readonly replicationGroupId: string;
   readonly found: readonly FoundBackup[];
-  /** The cluster `replicationGroupId`, if it exists. */
+  /** The cluster with the ID `replicationGroupId`, if it exists. */
   readonly cluster: ClusterView | undefined;
-  /** Clients have written to that cluster, so it no longer holds what its backup does. */
+  /** Clients have written to that cluster, so it no longer matches its backup. */
   readonly isUsed?: boolean | undefined;
-  /** The parameter leads clients to that cluster, whether or not it serves them. */
+  /** The parameter points clients to that cluster, whether or not they can write to it. */
   readonly isPublished?: boolean;
-  /** Clients use the other cluster of this Region. */
+  /** Clients use the other cluster in this Region. */
   readonly isBeside?: boolean;
-  /** Both ids of a Region with a spare. */
+  /** Both IDs, in a Region with a spare. */
   readonly candidates?: readonly Candidate[];
-  /** The request must say to which of them clients move. */
+  /** The request must specify which of the two clusters to move clients to. */
   readonly isAmbiguous?: true | undefined;
-  /** The cluster that clients use, as far as it is known. */
+  /** The known state of the cluster that clients use. */
   readonly present?: Present | undefined;
-  /** The id is that of a lone node in the configuration. */
+  /** The ID belongs to a standalone node in the configuration. */
   readonly isIdOfNode?: boolean;
-  /** Since when clients use another cluster than `replicationGroupId`. */
+  /** When clients moved to a cluster other than `replicationGroupId`. */
   readonly promotedAt?: string | undefined;
-  /** The Global Datastore of which that cluster is a member. */
+  /** The Global Datastore that the cluster is a member of. */
   readonly memberOf?: string | undefined;
-  /** The datastore of which the cache is a copy. */
+  /** The datastore that the cache is a backup copy of. */
   readonly copyOf?: string | undefined;
-  /** The DNS record, or this Region's parameter, has not followed the cluster in use. */
+  /** The DNS record or this Region's parameter does not point to the active cluster yet. */
   readonly mayHaveClients?: boolean;
-  /** Another restore of the cache, which began earlier. */
+  /** Another restore of the cache that started earlier. */
   readonly run?: RestoreExecution | undefined;
-  /** The cache needs a proof, and none is seen. */
+  /** The cache requires proof, and none was found. */
   readonly isUnproven?: boolean;
   /** Present for a test. */
   readonly test?: TestFacts | undefined;
-  /** The Region that serves clients now, if any. */
+  /** The Region that currently serves clients, if any. */
   readonly servedBy: string | undefined;
   /** A wrong parameter that some clients follow. */
   readonly misleading?: Doubted | undefined;
-  /** For a request with `existing`: what the clusters hold. Absent if clients are led to that cluster already. */
+  /**
+   * For a request with `existing`: the contents of both clusters. Undefined if clients already use the target cluster.
+   */
   readonly sides?: Pick<Move, 'from' | 'to'> | undefined;
   readonly now: Date;
 }
@@ -60,8 +62,8 @@ export const isServing = ({ servedBy, region, isBeside }: RestoreFacts): boolean
 
 export interface TestFacts {
   readonly id: string;
-  /** The cluster `id`, if it exists. */
+  /** The cluster with the ID `id`, if it exists. */
   readonly cluster: ClusterView | undefined;
-  /** Clients cannot write, or nobody knows where they are. A real restore may follow. */
+  /** Clients cannot write, or their location is unknown, so a real restore may follow. */
   readonly isOutage: boolean;
 }

@@ -17,54 +17,60 @@ import { deletionOf } from '../deletion.ts';
 import { datastoreWith } from '../subject.ts';
 import { whyToStay } from './where-clients-are.ts';
 
-/** What people can start after a restore, or after its dry run. */
+/** The runs and commands that are suggested after a restore or its dry run. */
 
-/** A report, and the facts for which it has only sentences. */
+/** A report, plus the facts that it contains only as text. */
 export interface Result extends RestoreReport {
   readonly error: CaughtError | undefined;
-  /** Set if the run restored a copy of this datastore's cluster. Clients follow it, and no request changes that. */
+  /**
+   * Set if the run restored a copy of this datastore's cluster. Clients follow the datastore, and no request can change
+   * that.
+   */
   readonly follows: string | undefined;
-  /** Undefined if the configuration no longer has the cache. */
+  /** Undefined if the cache is no longer in the configuration. */
   readonly configured?: BackedUpCache | undefined;
-  /** Clients were not known to be served when the run ended without moving them. */
+  /** The run ended without moving clients, and there was no evidence that they could write. */
   readonly isDown: boolean;
-  /** What their cluster answered then, if it has its data. */
+  /** The error code that their cluster returned at that time, if it still has its data. */
   readonly refusal: string | undefined;
 }
 
-/** Whether only findings speak against a restore. They hold no real run. */
+/** Whether a restore's only blockers are findings, which do not stop a real run. */
 export const wouldOnlyFail = ({ obstacles, findings = [] }: Pick<RestoreReport, 'obstacles' | 'findings'>): boolean =>
   obstacles.length > 0 && obstacles.length === findings.filter(isBlocking).length;
 
-/** Whether a restore would take the clients, if nothing changes meanwhile. A report up to 0.3.0 has no `inUse`. */
+/**
+ * Whether a restore would move the clients if nothing changes in the meantime. Reports up to release 0.3.0 do not have
+ * `inUse`.
+ */
 export const wouldMove = (result: Result): boolean => {
   const { inUse, servedBy, follows, asked } = result;
   return inUse ? !whyToStay({ ...result, ...asked }, inUse) : servedBy === undefined && follows === undefined;
 };
 
-/** Whether the run works beside the cluster that clients use, in the same Region. */
+/** Whether the run works on the other cluster in the clients' Region. */
 export const isBesideClients = ({ region, replicationGroupId: id, inUse, asked }: RestoreReport): boolean =>
   !asked?.test && isBeside({ region, id }, inUse);
 
-/** Whether the run has only created its cluster, as the request asked, and clients are not known to need it. */
+/** Whether the run only created its cluster, as requested, and there is no sign that clients need it. */
 export const isKeptReady = ({ outcome, obstacles, asked, isDown }: Result): boolean =>
   outcome === 'held' && obstacles.length === 0 && asked?.keepClients === true && !isDown;
 
-/** Whether a dry run shows a restore that would only work beside a running one, on the same cluster. */
+/** Whether a dry run shows a restore that would only duplicate a running restore of the same cluster. */
 export const wouldJoin = ({ outcome, isBesideRun, asked }: Result): boolean =>
   outcome === 'planned' && isBesideRun === true && !asked?.existing;
 
-/** The commands that are no run of `restore`. */
+/** Lists the suggested commands that are not `restore` runs. */
 export const commandsAfter = (result: Result, config: Config): readonly PageCommand[] => {
   const { cache, region, outcome, obstacles, asked, inUse, isDown, follows, replicationGroupId: id } = result;
   if (obstacles.length > 0 || asked?.test || asked?.existing || wouldJoin(result)) return [];
-  // A report does not say whether its cache is proven, and an unproven one is not moved.
+  // A report does not say whether its cache is proven, and an unproven cache must not be moved.
   const mayMove = outcome === 'planned' && !traitsOf(result).needsProof;
   if (mayMove && asked?.backup === undefined && !asked?.empty && inUse?.condition === 'served' && !asked?.keepClients)
     return [
       {
-        why: 'To move the clients with their present data instead',
-        command: advice`Start an execution of "${machineName(names.backup)}" in ${inUse.region} first, and restore that backup by its name.`,
+        why: 'To move the clients with their current data instead',
+        command: advice`Start an execution of "${machineName(names.backup)}" in ${inUse.region} first, and then restore that backup by name.`,
         gdf: gdfCommand('restore', cache, { region, fresh: true }),
       },
     ];
@@ -76,20 +82,22 @@ export const commandsAfter = (result: Result, config: Config): readonly PageComm
   )
     return [];
   const why = follows
-    ? 'When nobody needs the copy, delete it'
+    ? 'When the copy is no longer needed, delete it'
     : 'If clients stay where they are, delete the restored cluster';
   return [{ why, condition: follows ? 'once' : 'if', command: deletionOf({ region, id, kind: result.kind }) }];
 };
 
 const machine = names.restore;
 
-/** The requests that a person can start after a restore. They keep the options of the original request. */
+/** Lists the requests that an operator can start after a restore. They keep the original request's options. */
 export const requestsAfter = (result: Result): readonly PageRequest[] => [
   ...requestsHere(result),
   ...requestsAbroad(result),
 ];
 
-/** The dry run that compares the restored cluster with the one that clients have left, unless that had the same id. */
+/**
+ * Returns the dry run that compares the restored cluster with the one that clients left, unless both have the same ID.
+ */
 export const lookBack = ({
   cache,
   configured,
@@ -99,12 +107,12 @@ export const lookBack = ({
 }: Result): readonly PageRequest[] => {
   const old = configured && inUse && clusterOf(configured, inUse);
   if (!old || isSame(old, { region, id })) return [];
-  const why = `Once ${old.id} in ${old.region} answers again, to see what it holds`;
+  const why = `To see what ${old.id} in ${old.region} contains, once it responds again`;
   const request = existingRequest({ name: cache, cache: configured }, old, why);
   return [{ ...request, condition: 'once', input: { ...request.input, dryRun: true } }];
 };
 
-/** A Region that answers may have no free id, or be unable to create a cluster. */
+/** A responsive Region may have no free ID, or may be unable to create a cluster. */
 const requestsAbroad = (result: Result): readonly PageRequest[] => {
   const { cache, region, outcome, obstacles, asked, inUse, error, configured } = result;
   const isStopped = obstacles.length > 0 || (outcome === 'failed' && error?.Error !== 'VerificationFailed');
@@ -129,19 +137,19 @@ const requestsHere = (result: Result): readonly PageRequest[] => {
       { region, id: result.replicationGroupId },
       why,
     );
-    // People have asked for a cluster without keys, and the move would stop for that.
+    // The operator requested a cluster without keys, and the cutover would otherwise stop for that reason.
     return asked?.empty ? { ...request, input: { ...request.input, accept: true } } : request;
   };
-  // A move is offered for the cluster that the report describes.
+  // The suggested cutover targets the cluster that the report describes.
   const input = { cache, ...asked, ...(asked?.existing && moveThere('').input) };
   if (wouldOnlyFail(result)) return [{ why: 'To try it anyway', purpose: 'TryAnyway', region, machine, input }];
   if (result.needsAccept)
     return [
       ...(result.inUse && isGone(result.inUse.condition) && canRestore
-        ? [dryRunRequest(cache, region, 'To see what a restore of the newest backup needs')]
+        ? [dryRunRequest(cache, region, 'To see what restoring the latest backup would require')]
         : []),
       {
-        why: `To move them all the same${result.servedBy ? ', although their cluster works' : ''}`,
+        why: `To move the clients anyway${result.servedBy ? ', even though their cluster is working' : ''}`,
         region,
         machine,
         input: { ...input, accept: true },
@@ -149,11 +157,11 @@ const requestsHere = (result: Result): readonly PageRequest[] => {
     ];
   if (obstacles.length > 0 || wouldJoin(result)) return [];
   if (outcome === 'planned') {
-    const restore = `To restore it${asked?.empty ? ' without data' : ''}${wouldMove(result) ? '' : ' beside the cache'}`;
-    const why = asked?.existing ? 'To move them there' : asked?.test ? 'To test it' : restore;
+    const restore = `To restore it${asked?.empty ? ' without data' : ''}${wouldMove(result) ? '' : ' alongside the active cluster'}`;
+    const why = asked?.existing ? 'To move the clients there' : asked?.test ? 'To test it' : restore;
     return [{ why, region, machine, input }];
   }
-  // The restored cluster is ready, but another one serves clients. Only people know which of the two is right.
+  // The restored cluster is ready, but another one is serving clients. Only an operator can decide which is correct.
   if (outcome === 'held')
     return follows
       ? []
@@ -161,24 +169,24 @@ const requestsHere = (result: Result): readonly PageRequest[] => {
           {
             ...moveThere(
               asked?.empty
-                ? 'To move clients to the empty cluster, if they can do without all their keys'
-                : `To move clients to the restored cluster, if they can do without what they wrote since the backup ${mayStop}`,
+                ? 'To move clients to the empty cluster, if it is acceptable to lose all their keys'
+                : `To move clients to the restored cluster, if it is acceptable to lose their writes since the backup ${mayStop}`,
             ),
             purpose: 'LeaveWrites',
             condition: 'if',
           },
         ];
-  // If only the test write at the end failed, clients are already directed to the new cluster.
+  // If only the final test write failed, clients already point to the new cluster.
   if (outcome !== 'failed' || error?.Error === 'VerificationFailed') return [];
   if (error?.Error === 'WarmUpFailed' && !asked?.test && !follows)
-    return [moveThere('To move clients there without the function')];
+    return [moveThere('To move clients there without the warmUp function')];
   // Another run would continue with the same empty cache.
   if (error?.Error === 'BackupNotLoaded')
     return asked?.test || result.servedBy
       ? []
       : [
           {
-            ...moveThere(`If clients can start without data, to move them to the empty cache ${mayStop}`),
+            ...moveThere(`To move clients to the empty cache, if they can start without data ${mayStop}`),
             condition: 'if',
           },
         ];
@@ -186,7 +194,7 @@ const requestsHere = (result: Result): readonly PageRequest[] => {
   return larger === undefined
     ? [
         {
-          why: 'To start it again, once the cause is removed',
+          why: 'To retry, once the cause is fixed',
           purpose: 'EndOutage',
           condition: 'once',
           region,
@@ -197,7 +205,10 @@ const requestsHere = (result: Result): readonly PageRequest[] => {
     : [{ why: 'To try a larger node type', region, machine, input: { ...input, nodeType: larger } }];
 };
 
-/** Step Functions passes on only a name and a message. So `ClusterRefused` has ElastiCache's code before a colon. */
+/**
+ * Step Functions passes on only a name and a message, so a `ClusterRefused` message starts with ElastiCache's error
+ * code and a colon.
+ */
 const lacksCapacity = (error: CaughtError | undefined): boolean =>
   error !== undefined &&
   [error.Error, errorMessage(error).split(':', 1).join()].includes('InsufficientCacheClusterCapacityFault');

@@ -43,12 +43,12 @@ export const restoringPage = (
   kind: 'restoring',
   datastore: cache,
   region,
-  headline: 'not done yet',
+  headline: 'still in progress',
   about,
   execution: execution.id,
   clients: { state: 'unchecked' },
-  summary: `The new cluster in ${region} is not ready, so no clients were moved yet.`,
-  todo: 'Wait for the restore. This page is repeated every hour.',
+  summary: `The new cluster in ${region} is not ready, so clients have not been moved yet.`,
+  todo: 'Wait for the restore. This page repeats hourly.',
   facts: [
     ended(detail),
     `The restore began ${durationOf(now.getTime() - Date.parse(openedAt))} ago.`,
@@ -57,7 +57,7 @@ export const restoringPage = (
       ? [
           stating(
             'DataFrom',
-            `The backup ${manifest.backup} has the data of ${dateOf(manifest.dataFrom)}.`,
+            `The backup ${manifest.backup} contains data as of ${dateOf(manifest.dataFrom)}.`,
             Date.parse(manifest.dataFrom),
           ),
         ]
@@ -65,7 +65,7 @@ export const restoringPage = (
   ],
 });
 
-/** What the page of a restore depends on, besides the report. */
+/** The inputs for a restore page, apart from the report. */
 export interface RestoreRun {
   readonly execution: string;
   /** The error that ended the run. */
@@ -74,14 +74,14 @@ export interface RestoreRun {
   readonly config: Config;
 }
 
-/** The result of a restore, of its dry run, or of a test. */
+/** The page for the result of a restore, its dry run or a test. */
 export const restorePage = (report: RestoreReport, { execution, error, published, config }: RestoreRun): Page => {
   const configured = config.backups?.[report.cache];
   const { cache, region, outcome, obstacles, asked, degraded } = report;
   const follows = configured && datastoreBehind(config, configured);
   const isStoppedInOutage = outcome === 'held' && obstacles.length > 0 && report.servedBy === undefined;
   const isDown = published?.isDown ?? (isStoppedInOutage && !asked?.test && follows === undefined);
-  // The notes of a run that held have a later count.
+  // A held run's notes contain a more recent key count.
   const result = {
     ...report,
     ...(published?.notes && !follows && { keys: undefined }),
@@ -120,7 +120,7 @@ export const restorePage = (report: RestoreReport, { execution, error, published
 
 const hasMoved = ({ outcome }: Result): boolean => outcome === 'restored' || outcome === 'published';
 
-/** A test and the copy of a datastore move no clients. */
+/** A test or a datastore's backup copy never moves clients. */
 const moveOf = (result: Result, requests: Page['requests']): Move | undefined => {
   const { region: to, outcome, error, asked, inUse, follows } = result;
   if (follows || asked?.test) return undefined;
@@ -133,16 +133,16 @@ const moveOf = (result: Result, requests: Page['requests']): Move | undefined =>
 const refusalOf = ({ refusal, inUse, reason }: Result): string | undefined =>
   refusal ?? inUse?.refusal ?? refusalQuotedIn(reason);
 
-/** What is left after a move, and can wait. */
+/** The non-urgent tasks that remain after a cutover. */
 const leftovers = (result: Result): Partial<Page> => {
   const { cache, outcome, inUse, replicationGroupId: id } = result;
-  // The old cluster may be the only one with the keys, so nothing leads people to delete it or to keep the new one.
+  // The old cluster may be the only one with the keys, so the page does not suggest deleting it or keeping the new one.
   if (result.isShort) {
-    const check = `Check the data in ${id}, because keys of the backup are missing. Delete no cache yet.`;
+    const check = `Check the data in ${id}, because keys from the backup are missing. Do not delete either cache yet.`;
     return { todo: joined([stating('AllLost', check), todoOf(result) ?? []].flat(), ' '), requests: lookBack(result) };
   }
   const left = {
-    why: `If ${inUse?.id} still exists, it blocks the next restore in this Region. In two minutes, to see what to do`,
+    why: `If ${inUse?.id} still exists, it blocks the next restore in this Region. To see what to do, wait two minutes and run`,
     command: gdfCommand('ready', cache),
   };
   return {
@@ -161,42 +161,42 @@ const kinds = {
   yielded: 'restoring',
 } as const;
 
-/** Whether a test has passed without the proof that its cache needs. */
+/** Whether a test passed without providing the proof that its cache requires. */
 export const isNoProof = (report: RestoreReport): boolean =>
   traitsOf(report).needsProof && report.measured?.isDataProven === false;
 
-export const noProof = 'The restore test has not proven that AWS loads the backup.';
+export const noProof = 'The restore test has not proven that AWS can load the backup.';
 
-const onNodes = advice`If AWS does not load the backup, restore it on nodes: ${runbookSection('ClusterRefused')}`;
+const onNodes = advice`If AWS does not load the backup, restore it to a node-based cluster: ${runbookSection('ClusterRefused')}`;
 
 const pleaseSend =
-  'The output of the execution records what AWS did, and holds no data of the cache. Please send it to this project, unless it is of the sandbox.';
+  'The execution output records what AWS did and does not contain any cache data. Please share it with this project, unless it comes from the sandbox.';
 
 const ofTest = (result: Result): Pick<Page, 'clients' | 'summary' | 'todo' | 'facts'> => {
   const { outcome, reason, notes, replicationGroupId: id, measured } = result;
   const clients = { state: 'unaffected' } as const;
-  const removal = `${id} is deleted automatically.`;
+  const removal = `${id} will be deleted automatically.`;
   const sharing = traitsOf(result).needsProof ? [...(measured?.isDataProven ? [] : [onNodes]), pleaseSend] : [];
   if (outcome === 'held')
     return {
       clients,
-      todo: 'The test did not run. Correct the cause below.',
+      todo: 'The test did not run. Fix the cause below.',
       facts: factsOf({ ...result, notes: [] }),
     };
   if (outcome === 'failed')
     return {
       clients,
       summary: 'The restore test failed, so a real restore would probably fail too.',
-      todo: 'Correct the cause below, and test again.',
-      facts: [storedAdvice(reason), `If the test has created ${id}, it is deleted automatically.`, ...sharing],
+      todo: 'Fix the cause below and test again.',
+      facts: [storedAdvice(reason), `If the test created ${id}, it will be deleted automatically.`, ...sharing],
     };
   if (!measured) return { clients, todo: 'Test again later.', facts: [`The test has no result: ${reason}.`] };
   return {
     clients,
     summary: isNoProof(result) ? noProof : 'The restore test passed.',
-    todo: measured.isDataProven ? undefined : 'Data not proven: make a new backup, and test again.',
+    todo: measured.isDataProven ? undefined : 'Data not proven: create a new backup and test again.',
     facts: [
-      `RTO: ${durationOf(measured.rtoSeconds * 1000)} until the cluster took a write. A real restore adds warm-up and DNS.`,
+      `RTO: ${durationOf(measured.rtoSeconds * 1000)} until the cluster accepted a write. A real restore also needs time for warm-up and DNS.`,
       `RPO: ${durationOf(measured.rpoSeconds * 1000)}, the age of the backup.`,
       ...notes.map(storedAdvice),
       `The restored cluster holds ${result.keys} keys.`,
@@ -211,11 +211,10 @@ const verdictOf = (result: Result): Pick<Page, 'clients' | 'summary'> => {
   const { outcome, reason, obstacles, follows, replicationGroupId: id } = result;
   const unchecked = (summary: string) => ({ clients: { state: 'unchecked' }, summary }) as const;
   if (hasMoved(result)) return { clients: afterMove(result) };
-  if (isKeptReady(result))
-    return unchecked(`${id} is ready. Clients stay where they are for now, as the request asks.`);
+  if (isKeptReady(result)) return unchecked(`${id} is ready. Clients stay where they are for now, as requested.`);
   if (outcome === 'held' && obstacles.length === 0)
     return result.isDown
-      ? { clients: { state: 'unknown', detail: reason }, summary: 'They were not moved.' }
+      ? { clients: { state: 'unknown', detail: reason }, summary: 'Clients were not moved.' }
       : unchecked(`Clients were not moved: ${reason}.`);
   if (follows !== undefined && result.error?.Error !== 'VerificationFailed')
     return unchecked(`Clients use the datastore ${follows}. A restore does not move them.`);
@@ -226,7 +225,7 @@ const afterMove = ({ region, replicationGroupId: id, degraded, configured }: Res
   const clients = { state: 'served', detail: `a test write to ${id} in ${region} passed` } as const;
   if (degraded.length === 0) return clients;
   const name = configured && configured.dns !== 'none' ? configured.dns.record : 'the DNS record';
-  const why = 'the record could not be changed';
+  const why = 'the DNS record could not be changed';
   return { ...clients, groups: [{ kind: 'dns', name, state: 'unserved', why }] };
 };
 
@@ -252,41 +251,41 @@ const withoutMove = ({ outcome, region, servedBy, error, dns, inUse }: Result): 
 const todoOf = (result: Result): Advice | undefined => {
   const { outcome, obstacles, servedBy, region, degraded, endpoint, dns } = result;
   if (result.follows && result.asked?.existing)
-    return 'Nothing was changed. To get keys back, copy them into the datastore.';
+    return 'Nothing was changed. To recover keys, copy them into the datastore.';
   if (obstacles.length > 0 && servedBy === region && result.asked?.backup === undefined && !isBesideClients(result))
-    return `Nothing was changed. ${dnsTodo(dns) ?? 'If clients have the right data, do nothing.'}`;
+    return `Nothing was changed. ${dnsTodo(dns) ?? 'If clients have the right data, no action is needed.'}`;
   if (result.needsAccept) return 'Nothing was changed. Compare the clusters below before you move the clients.';
   if (outcome === 'failed') return afterFailure(result);
   if (outcome === 'planned') return afterDryRun(result);
   if (degraded.length > 0)
-    return `Point the clients of the DNS record to ${String(endpoint)}, if they cannot wait for DNS. Nothing copies what they write to the old cluster.`;
+    return `Point DNS clients to ${String(endpoint)} if they cannot wait for DNS. Anything that they write to the old cluster will not be copied.`;
   if (outcome !== 'held') return undefined;
-  if (obstacles.length > 0) return 'Nothing was changed. Correct the cause below, and start it again.';
+  if (obstacles.length > 0) return 'Nothing was changed. Fix the cause below and retry.';
   if (result.refusal !== undefined) return endRefusal(result.refusal, result);
   if (result.isDown) return 'Check whether clients can write. If they cannot, move them to the restored cluster.';
-  if (result.follows) return 'Copy what you need out of it. To put a whole backup into the datastore, see the runbook.';
+  if (result.follows)
+    return 'Copy the data that you need from the restored cluster. To load a whole backup into the datastore, see the runbook.';
   return result.asked?.keepClients
-    ? advice`Move the clients when it suits you. ${gdf('restore --fresh')} does that itself.`
+    ? advice`Move the clients when you are ready. ${gdf('restore --fresh')} does this automatically.`
     : 'Decide which of the two clusters clients should use.';
 };
 
 const afterDryRun = (result: Result): Advice => {
   const { obstacles, asked, inUse, replicationGroupId: id } = result;
-  if (wouldOnlyFail(result))
-    return stating('WouldFail', 'The restore would probably fail. Correct the cause below first.');
-  if (obstacles.length > 0) return 'The restore would not start. Correct the cause below first.';
-  if (wouldJoin(result)) return 'Wait for the restore that is running. A page reports its end.';
+  if (wouldOnlyFail(result)) return stating('WouldFail', 'The restore would probably fail. Fix the cause below first.');
+  if (obstacles.length > 0) return 'The restore would not start. Fix the cause below first.';
+  if (wouldJoin(result)) return 'Wait for the running restore. You will be paged when it finishes.';
   if (result.findings?.some(isWarning) && wouldMove(result) && !asked?.test)
     return 'The run would start. Read the warnings below first.';
-  if (asked?.existing) return `The run would move clients to ${id} at once.`;
+  if (asked?.existing) return `The run would move clients to ${id} immediately.`;
   if (asked?.test) return `The test would create ${id}, check it, and delete it.`;
   const creates = `A restore would create ${id}${asked?.empty ? ' without data' : ''}`;
-  if (wouldMove(result)) return `${creates}, and would move clients to it.`;
-  const stays = `${creates}, and would not move clients.`;
+  if (wouldMove(result)) return `${creates} and move clients to it.`;
+  const stays = `${creates} but would not move clients.`;
   return inUse?.condition === 'refusing' ? `${endRefusal(inUse.refusal, result)} ${stays}` : stays;
 };
 
-/** `first` comes before the notes of the run. */
+/** `first` comes before the run's notes. */
 const factsOf = (result: Result, first: readonly Advice[] = []): readonly Advice[] => {
   const { outcome, reason, obstacles, notes, degraded, keys, endpoint, asked, replicationGroupId: id } = result;
   if (outcome === 'failed') return [storedAdvice(reason)];
@@ -301,18 +300,22 @@ const factsOf = (result: Result, first: readonly Advice[] = []): readonly Advice
     ...(outcome === 'planned' && result.inUse?.condition === 'unseen'
       ? [stating('MayBeCutLink', cutLinkLine(result.region, result.inUse.region))]
       : []),
-    ...(isClear ? ['The checks found no fault. Only a test shows permissions and capacity.'] : []),
+    ...(isClear ? ['The checks found no problems. Only a restore test can verify permissions and capacity.'] : []),
     ...(keys === undefined ? [] : [`${id} holds ${keys} keys.`]),
     ...(endpoint === undefined ? [] : [`The parameter points to ${endpoint}.`]),
     ...degraded.map(
-      (each) => `Not done: ${ended(each)} It is tried again every minute. A page says when it has worked.`,
+      (each) =>
+        `Not completed: ${ended(each)} This is retried every minute, and you will be notified when it succeeds.`,
     ),
     ...first,
     ...notes.map((note) => statedNote(result, note)),
   ];
 };
 
-/** A report has its notes only as text. They say which data the clients get, and so do its other members. */
+/**
+ * A report's notes are plain text. This tags the ones that say which data clients get, based on the report's other
+ * fields.
+ */
 const statedNote = ({ asked, dataFrom }: Result, note: string): Advice => {
   if (asked?.existing || note === emptyLine) return stating('AllLost', storedAdvice(note));
   const isOfData = dataFrom !== undefined && note.includes(dateOf(dataFrom));
@@ -320,17 +323,17 @@ const statedNote = ({ asked, dataFrom }: Result, note: string): Advice => {
 };
 
 /**
- * What to do after a failed restore. The error catalogue describes what a failover does after a failed publication. A
- * restore is not repeated automatically, so it needs other advice.
+ * Returns the advice after a failed restore. The error catalogue describes how a failover handles a failed publication,
+ * but a restore is not retried automatically, so it needs different advice.
  */
 const afterFailure = ({ error, kind, asked, replicationGroupId: id }: Result): Advice => {
   const name = String(error?.Error);
-  if (name === 'VerificationFailed') return 'Check whether clients can write. If they cannot, another page follows.';
-  if (name === 'PublicationFailed')
-    return `Correct the cause below, and start it again. ${id} exists, but has no clients.`;
+  if (name === 'VerificationFailed')
+    return 'Check whether clients can write. If they cannot, you will receive another page.';
+  if (name === 'PublicationFailed') return `Fix the cause below and retry. ${id} exists but has no clients.`;
   if (name === 'BackupNotLoaded')
-    return advice`AWS has not loaded the backup into ${id}. To get its data, restore it on nodes: ${runbookSection('BackupNotLoaded')}`;
+    return advice`AWS did not load the backup into ${id}. To recover its data, restore it to a node-based cluster: ${runbookSection('BackupNotLoaded')}`;
   if (traitsOf({ kind }).needsProof && !asked?.empty && (name === 'ClusterRefused' || name === 'RestoreFailed'))
-    return advice`Correct the cause below, and start it again. ${onNodes}`;
-  return remedyOf(name) ?? 'Correct the cause below, and start it again.';
+    return advice`Fix the cause below and retry. ${onNodes}`;
+  return remedyOf(name) ?? 'Fix the cause below and retry.';
 };

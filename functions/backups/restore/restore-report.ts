@@ -5,7 +5,7 @@ import { targetOf } from '../../state/published-parameter.ts';
 import { isWarning } from '../checks/findings.ts';
 import { fromText, originOf } from './empty.ts';
 
-/** The report on a finished restore. Pure. */
+/** Builds the report for a finished restore. Pure. */
 export const restoreReport = (
   { restore, created, cluster, published, error }: RestoreState,
   closedAt: string,
@@ -79,4 +79,4 @@ export const restoreReport = (
 };
 
 const nothingFound = ({ existing }: Restoration): string =>
-  `nothing was found against it${existing ? '' : '; only a test shows permissions and capacity'}`;
+  `no problems were found${existing ? '' : '; only a restore test can verify permissions and capacity'}`;

@@ -12,8 +12,8 @@ import { awaitDeletion, deletionWithSnapshot } from '../deletion.ts';
 type Guidance = Pick<Page, 'todo' | 'facts' | 'requests' | 'commands'>;
 
 /**
- * For a restore that the cluster in use has stopped. This is the only advice that deletes such a cluster. So it needs a
- * backup that people have named, and a dry run that found nothing else against the restore.
+ * Returns the advice for a restore that the active cluster blocks. This is the only advice that deletes an active
+ * cluster, so it requires an explicitly specified backup and a dry run that found no other blockers.
  */
 export const rollbackAdvice = (report: RestoreReport, cache: BackedUpCache): Guidance => {
   const { cache: name, region, outcome, obstacles, asked, backup, servedBy, dns, replicationGroupId: id } = report;
@@ -22,10 +22,10 @@ export const rollbackAdvice = (report: RestoreReport, cache: BackedUpCache): Gui
   const rehearsal = { ...here, input: { ...here.input, dryRun: true } };
   if (asked?.backup === undefined || outcome !== 'planned')
     return {
-      todo: `Nothing was changed. ${servedBy === region ? (dnsTodo(dns) ?? 'If clients have the right data, do nothing.') : `Repair ${id}, or replace it. The dry run below shows the steps, which begin with its deletion.`}`,
-      facts: [advice`To see the backups, run: ${gdfCommand('backups', name)}`],
+      todo: `Nothing was changed. ${servedBy === region ? (dnsTodo(dns) ?? 'If clients have the right data, no action is needed.') : `Repair or replace ${id}. The dry run below shows the steps, starting with its deletion.`}`,
+      facts: [advice`To list the backups, run: ${gdfCommand('backups', name)}`],
       requests: [
-        { ...rehearsal, why: `To see how to ${servedBy === region ? 'go back to' : `replace ${id} from`} ${backup}` },
+        { ...rehearsal, why: `To see how to ${servedBy === region ? 'roll back to' : `replace ${id} from`} ${backup}` },
       ],
     };
   const other = refugeOf(cache, region);
@@ -34,16 +34,16 @@ export const rollbackAdvice = (report: RestoreReport, cache: BackedUpCache): Gui
     : [];
   if (obstacles.length > 1)
     return {
-      todo: `Do not delete ${id}: the restore would probably fail. Correct the causes below first.`,
+      todo: `Do not delete ${id}: the restore would probably fail. Fix the causes below first.`,
       facts: [],
       requests: elsewhere,
     };
   return {
-    todo: `If you want to go back to ${backup} in ${region}, delete ${id}, and start the restore again.`,
+    todo: `To roll back to ${backup} in ${region}, delete ${id} and start the restore again.`,
     facts: [
-      'Clients are down from the deletion until the restore ends, and ALARM is paged. A deletion cannot be cancelled.',
-      `Not checked: permissions, AWS's capacity, and whether ElastiCache can load the backup.`,
-      ...(cache.restore[region]?.warmUp ? ['Clients may arrive before your warmUp function ends.'] : []),
+      'Clients will be down from the deletion until the restore finishes, and you will receive an ALARM page. A deletion cannot be cancelled.',
+      `Not checked: permissions, AWS capacity, and whether ElastiCache can load the backup.`,
+      ...(cache.restore[region]?.warmUp ? ['Clients may connect before your warmUp function finishes.'] : []),
     ],
     requests: elsewhere,
     commands: stepsInPlace(report, here),
@@ -55,7 +55,7 @@ const stepsInPlace = (
   request: Omit<PageRequest, 'why'>,
 ): readonly PageCommand[] => [
   {
-    why: `1. To go back in ${region}, delete ${id} with a final snapshot`,
+    why: `1. To roll back in ${region}, delete ${id} with a final snapshot`,
     command: deletionWithSnapshot({ region, id, kind }, new Date(closedAt)),
   },
   {
@@ -65,6 +65,6 @@ const stepsInPlace = (
   {
     why: '3. Restore the backup',
     gdf: commandOf(request),
-    command: advice`Start an execution of the state machine "${machineName(names.restore)}" in ${region} with:\n${JSON.stringify(request.input)}`,
+    command: advice`Start an execution of the "${machineName(names.restore)}" state machine in ${region} with:\n${JSON.stringify(request.input)}`,
   },
 ];

@@ -3,42 +3,44 @@ import type { ClusterOrder } from '../../contract/restore.ts';
 import { durationOf } from '../../shared/time.ts';
 import { bytesOf } from '../choose-backup.ts';
 
-/** What a restore test tells people: what it costs, and what AWS did. All of this file is pure. */
+/** The notes from a restore test: what it costs and what AWS did. Pure. */
 
 /**
- * List prices in us-east-1 in US$, and the least storage that AWS bills. A reserved ECPU a second is billed as 3,600 an
- * hour. https://aws.amazon.com/elasticache/pricing/
+ * List prices in us-east-1 in US$, and the minimum billed storage. One reserved ECPU per second is billed as 3,600
+ * ECPUs per hour. https://aws.amazon.com/elasticache/pricing/
  */
 const prices = {
   valkey: { perGbHour: 0.084, perMillionEcpu: 0.0023, leastGb: 0.1 },
   redis: { perGbHour: 0.125, perMillionEcpu: 0.0034, leastGb: 1 },
 };
 
-/** What AWS bills while the cluster of a test exists. */
+/** Describes the charges while a test cluster exists. */
 export const costOfTest = (order: ClusterOrder, manifest: Manifest): string => {
   const { nodeType, replicas, slots, engine, kept } = order;
   if (nodeType !== undefined) {
     const nodes = (replicas + 1) * Math.max(1, slots.length);
-    return `AWS bills the test by the hour, for ${nodes} ${nodes === 1 ? 'node' : 'nodes'} of ${nodeType}.`;
+    return `The test is billed by the hour for ${nodes} ${nodeType} ${nodes === 1 ? 'node' : 'nodes'}.`;
   }
   const { perGbHour, perMillionEcpu, leastGb } = engine === 'valkey' ? prices.valkey : prices.redis;
   const { minGb = 0, minEcpu = 0 } = { ...kept?.limits };
   const gb = Math.max(leastGb, minGb, (manifest.storedBytes ?? bytesOf(manifest)) / 1e9);
   const usd = Math.max(0.01, gb * perGbHour + (minEcpu * 3600 * perMillionEcpu) / 1e6);
-  const billed = `${Number(gb.toFixed(1))} GB${minEcpu > 0 ? ` and ${minEcpu} ECPUs a second` : ''}`;
-  return `AWS bills the test for about ${billed}: US$ ${usd.toFixed(2)} an hour, at the prices of us-east-1.`;
+  const billed = `${Number(gb.toFixed(1))} GB${minEcpu > 0 ? ` and ${minEcpu} ECPUs per second` : ''}`;
+  return `The test is billed for about ${billed}, which is US$ ${usd.toFixed(2)} per hour at us-east-1 prices.`;
 };
 
 const mostFiles = 10;
 
-/** What the export of a backup looked like. It names no key of the cache, so people can pass it on. */
+/** Describes the files in a backup's export. It does not include any cache keys, so it is safe to share. */
 export const exportNote = ({ engine, engineVersion, shards }: Manifest): string => {
   const files = shards.slice(0, mostFiles).map(({ key, bytes }) => `${key} (${bytes} bytes)`);
   const count = `${shards.length} ${shards.length === 1 ? 'file' : 'files'}`;
   return `AWS exported ${engine} ${engineVersion} as ${count}: ${files.join(', ')}.`;
 };
 
-/** Adds the state that a check has seen to the notes of the earlier ones. Each state is noted when it is first seen. */
+/**
+ * Adds the state that a check observed to the notes from earlier checks. Each state is recorded when it is first seen.
+ */
 export const withState = (
   seen: readonly string[],
   { status, afterMs }: { readonly status: string; readonly afterMs: number },
@@ -47,6 +49,9 @@ export const withState = (
   return seen.some((note) => note.startsWith(state)) ? [...seen] : [...seen, `${state} ${durationOf(afterMs)}.`];
 };
 
-/** Only a note, because the security groups may admit the clients on this port, and not our functions. */
+/**
+ * This is only a note, because the security groups may allow clients on this port without allowing the orchestrator's
+ * functions.
+ */
 export const closedPortNote = (port: number): string =>
-  `Port ${port} did not answer the test. Many clients connect to it too: check that the security groups under restore allow it.`;
+  `Port ${port} did not respond to the test. Many clients also connect to this port, so check that the security groups under restore allow it.`;

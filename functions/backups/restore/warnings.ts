@@ -10,7 +10,7 @@ import type { Finding } from '../checks/findings.ts';
 import { type FoundBackup, isComplete, newestBackup } from '../choose-backup.ts';
 import { compareEngines, engineText } from './engine.ts';
 
-/** What would not stop a restore, but would surprise people afterwards. All of this file is pure. */
+/** Warnings about things that would not block a restore but would be a surprise afterwards. Pure. */
 
 const warning = (subject: string, detail: string, todo: string): readonly Finding[] => [
   { reason: 'RestoreDiffers', subject, detail, todo },
@@ -18,24 +18,27 @@ const warning = (subject: string, detail: string, todo: string): readonly Findin
 
 const smallSizes = ['micro', 'small', 'medium', 'large', 'xlarge'];
 
-/** Orders the sizes of one family. */
+/** Ranks the sizes within a node family. */
 const rankOf = (size: string): number =>
   smallSizes.includes(size) ? smallSizes.indexOf(size) : smallSizes.length + Number.parseInt(size, 10);
 
-/** Undefined for types of different families, whose names do not say which has more memory. */
+/** Undefined for node types from different families, because their names do not show which has more memory. */
 const isLarger = (nodeType: string, than: string): boolean | undefined => {
   const [[, family, size = ''], [, otherFamily, otherSize = '']] = [nodeType.split('.'), than.split('.')];
   return family === otherFamily ? rankOf(size) > rankOf(otherSize) : undefined;
 };
 
 /**
- * The node type of a cache that was scaled up since its backup. One that was scaled down may be too small for it.
- * A backup of a serverless cache has none.
+ * Returns the node type of a cache that was scaled up after its backup. A scaled-down node type is not used, because it
+ * may be too small for the backup. A serverless cache's backup has no node type.
  */
 export const grownNodeType = ({ nodeType }: Present, backup: Pick<Manifest, 'nodeType'>): string | undefined =>
   nodeType && (!backup.nodeType || isLarger(nodeType, backup.nodeType)) ? nodeType : undefined;
 
-/** How a restored cluster would differ from the cache as it is now, or else was at its backup. */
+/**
+ * Describes how a restored cluster would differ from the cache's current state or, if that is unknown, its state at the
+ * backup.
+ */
 export const changeWarnings = (
   order: Pick<ClusterOrder, 'nodeType' | 'replicas' | 'kept'>,
   { present, manifest }: { readonly present: Present; readonly manifest: Manifest },
@@ -43,7 +46,7 @@ export const changeWarnings = (
   const { nodeType = manifest.nodeType, shards = 0, replicas = 0 } = present;
   const fewer = [
     ...(shards > manifest.shards.length ? [`${manifest.shards.length} of its ${shards} shards`] : []),
-    ...(replicas > order.replicas ? [`${order.replicas} of its ${replicas} replicas in each shard`] : []),
+    ...(replicas > order.replicas ? [`${order.replicas} of its ${replicas} replicas per shard`] : []),
   ];
   return [
     ...otherEngine(manifest, present),
@@ -53,8 +56,8 @@ export const changeWarnings = (
       ? []
       : warning(
           'nodeType',
-          `The restored cluster would run on ${order.nodeType}, and the cache ${present.nodeType ? 'runs' : 'ran'} on ${nodeType}`,
-          `If it needs those nodes, ask for the node type ${nodeType}.`,
+          `The restored cluster would run on ${order.nodeType}, but the cache ${present.nodeType ? 'runs' : 'ran'} on ${nodeType}`,
+          `If it needs that capacity, request node type ${nodeType}.`,
         )),
     ...(fewer.length > 0
       ? warning(
@@ -66,24 +69,24 @@ export const changeWarnings = (
   ];
 };
 
-/** A restore keeps an upgrade. But no engine loads the files of a later one. */
+/** A restore preserves an upgrade, but an engine cannot load files from a later version. */
 const otherEngine = (manifest: Manifest, { runs }: Present): readonly Finding[] =>
   runs && compareEngines(runs, manifest) < 0
     ? warning(
         'engine',
-        `The restored cluster would run ${engineText(manifest)} like its backup, and the cache runs ${engineText(runs)}`,
-        'Check that your clients work with it.',
+        `The restored cluster would run ${engineText(manifest)} like its backup, but the cache runs ${engineText(runs)}`,
+        'Check that your clients work with that engine.',
       )
     : [];
 
-/** To its clients, a serverless cache has cluster mode. */
+/** To its clients, a serverless cache behaves as if cluster mode were enabled. */
 const otherMode = (manifest: Manifest, { cluster = manifest.cluster }: Present): readonly Finding[] =>
   cluster === manifest.cluster
     ? []
     : warning(
         'clusterMode',
         `The restored cluster would have cluster mode ${manifest.cluster ? 'enabled' : 'disabled'} like its backup, unlike the cache`,
-        'Its clients must be set up for that mode.',
+        'Its clients must be configured for that mode.',
       );
 
 const otherLimits = (ordered: Limits | undefined, { limits }: Present): readonly Finding[] =>
@@ -95,22 +98,25 @@ const otherLimits = (ordered: Limits | undefined, { limits }: Present): readonly
       )
     : [];
 
-/** The usage limits of a serverless cache, as a part of a sentence. */
+/** Describes a serverless cache's usage limits as a sentence fragment. */
 export const limitsText = ({ minGb, maxGb, minEcpu, maxEcpu }: Limits): string => {
   const range = (min: number | undefined, max: number | undefined, unit: string): string[] =>
     max === undefined ? (min === undefined ? [] : [`at least ${min} ${unit}`]) : [`${min ?? 'up'} to ${max} ${unit}`];
-  const parts = [...range(minGb, maxGb, 'GB'), ...range(minEcpu, maxEcpu, 'ECPUs a second')];
+  const parts = [...range(minGb, maxGb, 'GB'), ...range(minEcpu, maxEcpu, 'ECPUs per second')];
   return parts.join(', and ') || 'no usage limits';
 };
 
 interface Abroad {
   readonly cache: BackedUpCache;
   readonly there: Region;
-  /** The newest good backup that was made there. */
+  /** The latest good backup created in that Region. */
   readonly newest: CallResult<Manifest | undefined>;
 }
 
-/** ElastiCache loads only files of its own Region, so a backup whose copy is late is out of reach. `found` is what is here. */
+/**
+ * ElastiCache loads files only from its own Region, so a backup that has not replicated yet cannot be used. `found`
+ * lists the local backups.
+ */
 export const newerBackupWarnings = (
   found: readonly FoundBackup[],
   { cache, there, newest }: Abroad,
@@ -118,29 +124,29 @@ export const newerBackupWarnings = (
   const subject = 'newerBackup';
   if (newest.outcome !== 'answered') {
     const detail = `whether ${there} has a newer backup: ${newest.detail}`;
-    return [{ reason: 'NotChecked', subject, detail, todo: 'List the backups to see those of both Regions.' }];
+    return [{ reason: 'NotChecked', subject, detail, todo: 'List the backups to compare both Regions.' }];
   }
   if (!newest.value) return [];
   const { backup, dataFrom } = newest.value;
   const best = newestBackup(found)?.manifest;
-  // This Region may have the copy, and distrust it.
+  // This Region may have the copy but consider it suspect.
   const isCopied = found.filter(isComplete).some(({ manifest }) => manifest.dataFrom === dataFrom);
   if (isCopied || (best && Date.parse(dataFrom) <= Date.parse(best.dataFrom))) return [];
   return warning(
     subject,
-    `${there} has the newer backup ${backup}, with the data of ${dateOf(dataFrom)}. S3 has not copied it here`,
-    `To get that data, wait for the copy${cache.restore[there] ? `, or restore in ${there}` : ''}.`,
+    `${there} has a newer backup, ${backup}, with data as of ${dateOf(dataFrom)}. S3 has not replicated it to this Region yet`,
+    `To get that data, wait for it to replicate${cache.restore[there] ? `, or restore in ${there}` : ''}.`,
   );
 };
 
-/** `obstacle` is what Route 53 has against a change of the record. */
+/** `blocker` is the reason that Route 53 would not allow the DNS record to be changed. */
 export const dnsWarnings = (record: string, obstacle: CallResult<string | undefined>): readonly Finding[] => {
   const why = obstacle.outcome === 'answered' ? obstacle.value : `Route 53 cannot be read (${obstacle.detail})`;
   return why === undefined
     ? []
     : warning(
         'dns',
-        `The DNS record ${record} could not follow now: ${why}`,
-        'Point its clients to the new endpoint yourself. The record follows as soon as it can, even if the old cluster has returned by then.',
+        `The DNS record ${record} cannot currently be updated: ${why}`,
+        'Point its clients to the new endpoint manually. The DNS record will be updated as soon as possible, even if the old cluster has recovered by then.',
       );
 };

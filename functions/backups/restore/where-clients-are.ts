@@ -8,62 +8,73 @@ import { isBeside, placeOf } from '../clusters.ts';
 import type { Doubted } from '../parameter/trust.ts';
 import { doubtOf, isAbsent } from '../parameter/trust.ts';
 
-/** What a restore reads of the clients, at its start and before it moves them. */
+/** What a restore reads about the clients, both when it starts and before it moves them. */
 export interface ClientsRead {
-  /** The cache's other Region, and whether its Parameter Store is silent. */
+  /** The cache's other Region, and whether its Parameter Store is unreachable. */
   readonly there: Region;
   readonly isDark: boolean;
-  /** A test write through the parameter that nothing contradicts. */
+  /** The result of a test write through the parameter that nothing contradicts. */
   readonly written: InUse | undefined;
   /** A wrong parameter that some clients follow. */
   readonly misleading: Doubted | undefined;
-  /** The epoch beside the DNS record is higher than that parameter's, and names the other Region. */
+  /** The epoch next to the DNS record is higher than that parameter's and points to the other Region. */
   readonly isReplaced: boolean;
-  /** A cluster of the other Region. Read only if no parameter is found. */
+  /** A cluster in the other Region. Read only if no parameter is found. */
   readonly member: CallResult<MemberView> | undefined;
 }
 
-/** The cluster that a run would take the clients from. Without a parameter, they may use that of the other Region. */
+/**
+ * Determines the cluster that a run would move clients away from. Without a parameter, they may be using the other
+ * Region's cluster.
+ */
 export const clusterInUse = ({ there, isDark, written, misleading, isReplaced, member }: ClientsRead): InUse => {
   if (isReplaced)
     return {
       region: there,
       condition: 'unseen',
-      detail: `DNS shows that ${there} has taken over, and it does not answer`,
+      detail: `DNS shows that ${there} has taken over, but it is not responding`,
     };
-  // Caches serve on while ElastiCache's API fails or is late. Only a Region in which nothing answers is lost.
+  // Caches keep serving while the ElastiCache API is failing or slow. A Region counts as lost only if nothing in it
+  // responds.
   if (written?.condition === 'unseen' && !isDark)
-    return { ...written, condition: 'unknown', detail: `${written.detail}, but Parameter Store does` };
+    return { ...written, condition: 'unknown', detail: `${written.detail}, but its Parameter Store is reachable` };
   if (written) return written;
   if (misleading) return { region: there, condition: 'unknown', detail: doubtOf(misleading) };
-  if (isDark) return { region: there, condition: 'unseen', detail: `${there} does not answer` };
+  if (isDark) return { region: there, condition: 'unseen', detail: `${there} is not responding` };
   return member && isAbsent(member)
-    ? { region: there, condition: 'dead', detail: `ElastiCache in ${there} has no such cluster` }
-    : { region: there, condition: 'unknown', detail: `no parameter is found, so they may use the cluster in ${there}` };
+    ? { region: there, condition: 'dead', detail: `ElastiCache in ${there} reports that the cluster does not exist` }
+    : {
+        region: there,
+        condition: 'unknown',
+        detail: `no parameter was found, so they may be using the cluster in ${there}`,
+      };
 };
 
 type Run = Pick<Restoration, 'region' | 'replicationGroupId' | 'inUse' | 'servedBy' | 'keepClients'>;
 
-/** Why a restore leaves the clients with the cluster that they use now. Undefined if it moves them. */
+/** Returns the reason that a restore leaves clients on their current cluster, or undefined if it moves them. */
 export const whyToStay = (run: Run, now: InUse): Pick<CachePublished, 'held' | 'isDown' | 'refusal'> | undefined => {
   const { region, condition, detail } = now;
   if (region === run.region && !isBeside({ region, id: run.replicationGroupId }, now)) return undefined;
   const there = placeOf(now);
   if (run.keepClients)
     return { held: `the request keeps them ${now.id ? 'on' : 'in'} ${there}`, isDown: condition === 'dead' };
-  if (condition === 'served') return { held: now.id ? `${there} takes writes` : detail };
+  if (condition === 'served') return { held: now.id ? `${there} is accepting writes` : detail };
   if (condition === 'refusing') return { held: detail, isDown: true, refusal: now.refusal };
   if (!isGone(condition)) return { held: detail, isDown: true };
-  // One failed write is no outage: a failover within that Region takes some seconds, and a link may just have been cut.
-  if (run.servedBy === region) return { held: `${detail}, but ${there} took writes when the run began`, isDown: true };
+  // One failed write is not an outage. A failover within that Region takes a few seconds, and a network partition may
+  // have just begun.
+  if (run.servedBy === region)
+    return { held: `${detail}, but ${there} accepted writes when the run began`, isDown: true };
   return run.inUse?.region === region && hasItsData(run.inUse.condition)
-    ? { held: `${detail}, but ${there} answered when the run began`, isDown: true }
+    ? { held: `${detail}, but ${there} responded when the run began`, isDown: true }
     : undefined;
 };
 
 /**
- * Whether the parameter names an earlier cluster with the id that the run has filled. A lone node and the replication
- * group in its place have different hosts, so ElastiCache contradicts that parameter. Its clients have no cluster.
+ * Whether the parameter points to an earlier cluster with the ID that the run restored. A standalone node and the
+ * replication group that replaces it have different hosts, so ElastiCache contradicts that parameter, and its clients
+ * have no cluster.
  */
 export const namesPredecessor = (run: Run, misleading: Doubted | undefined): boolean => {
   const { region, replicationGroupId: id, inUse } = run;

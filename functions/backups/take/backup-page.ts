@@ -5,7 +5,7 @@ import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { drainedQueueLines } from '../advice/words.ts';
 
-/** A backup failed, or is in doubt. */
+/** The page for a failed or suspect backup. */
 export const backupPage = (report: BackupReport, execution: string, written?: Written): Page => {
   const { cache, region, outcome, reason, backup } = report;
   const isDoubtful = outcome === 'doubtful';
@@ -16,28 +16,28 @@ export const backupPage = (report: BackupReport, execution: string, written?: Wr
     headline: outcome,
     execution,
     about: ['Backups'],
-    // A backup that fails on every schedule is one problem.
+    // A backup that fails on every scheduled run is a single problem.
     occasion: outcome,
     ...(isDoubtful && written?.isQuiet && { wakes: false }),
     clients: { state: isDoubtful ? 'unchecked' : 'unaffected' },
     todo: isDoubtful
       ? 'Check whether the cache has lost its data.'
       : backup === undefined
-        ? 'Correct the cause below, and start the backup again.'
+        ? 'Fix the cause below and start the backup again.'
         : 'Find out why older backups could not be deleted.',
     facts: isDoubtful
       ? [
           `${backup} is complete, but ${reason}.`,
-          'Until you accept what the cache holds, a restore takes an older backup. The alarm backup-age pages when that is too old.',
-          // A quiet doubt follows a loss or a move of clients, so a queue does not explain it.
+          'Until you accept the current contents of the cache, a restore will use an older backup. The backup-age alarm will fire when that backup is too old.',
+          // A non-urgent suspect backup follows a key loss or a cutover, so a drained queue does not explain it.
           ...(written?.isQuiet ? [] : drainedQueueLines(cache)),
-          advice`To see the backups, run: ${gdfCommand('backups', cache)}`,
+          advice`To list the backups, run: ${gdfCommand('backups', cache)}`,
         ]
-      : [reason, backup === undefined ? 'No backup was made. Earlier backups are kept.' : `${backup} is complete.`],
+      : [reason, backup === undefined ? 'No backup was created. Earlier backups are kept.' : `${backup} is complete.`],
     requests: [
       isDoubtful
         ? {
-            why: 'If the cache holds what it should',
+            why: 'If the cache contents are correct',
             condition: 'if',
             region,
             machine: names.backup,

@@ -8,11 +8,11 @@ import { compareEpochs } from '../../shared/epoch.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { believedOf, doubtOf, type Judged, misleadingOf } from '../parameter/trust.ts';
 
-/** Which cluster is backed up. Backups follow the clients of a cache, and the primary of a Global Datastore. */
+/** Selects the cluster to back up. Backups follow a cache's clients, or a Global Datastore's primary. */
 
 /**
- * An edited parameter neither stops the backups of the cluster that clients use, nor starts those of another one.
- * `inDns` is the epoch beside the DNS record.
+ * An edited parameter neither stops backups of the active cluster nor starts backups of another one. `inDns` is the
+ * epoch stored next to the DNS record.
  */
 export const regionOfClients = (
   judged: readonly Judged[],
@@ -20,7 +20,7 @@ export const regionOfClients = (
 ): Region => {
   const [believed, misleading] = [believedOf(judged)?.parameter, misleadingOf(judged)];
   if (inDns && (!believed || compareEpochs(inDns, believed.epoch) > 0)) return inDns.region;
-  if (!believed && misleading) throw new BackupFailed(`where clients write is not known: ${doubtOf(misleading)}`);
+  if (!believed && misleading) throw new BackupFailed(`cannot determine where clients write: ${doubtOf(misleading)}`);
   return believed?.primaryRegion ?? home;
 };
 
@@ -29,13 +29,13 @@ interface Members {
   readonly datastore: Pick<Datastore, 'replicationGroups'>;
   /** The Region that is published as the primary. */
   readonly primary: Region;
-  /** The Regions that do not answer. */
+  /** The Regions that are not responding. */
   readonly silent: readonly Region[];
 }
 
 /**
- * The Region that makes the backup: the primary's, if it is one of the cache's two. Otherwise the first of them that
- * has a member and answers. Undefined if none can.
+ * Returns the Region that creates the backup: the primary Region if it is one of the cache's two Regions, and otherwise
+ * the first of them that has a member and responds. Undefined if there is none.
  */
 export const makerOf = ({ cache, datastore, primary, silent }: Members): Region | undefined => {
   const able = [cache.home, ...Object.keys(cache.replicationGroups)].filter(
@@ -45,19 +45,19 @@ export const makerOf = ({ cache, datastore, primary, silent }: Members): Region 
 };
 
 interface Member {
-  /** Its role by ElastiCache. Undefined after a separation. */
+  /** Its role according to ElastiCache. Undefined after a separation. */
   readonly role: string | undefined;
   readonly isPublished: boolean;
   readonly shards: readonly ShardReading[];
   readonly now: Date;
 }
 
-/** The primary's Region writes a heartbeat at least every minute. */
+/** The primary Region writes a heartbeat at least once a minute. */
 const heartbeatWithinMs = 5 * minuteMs;
 
 /**
- * Whether a member holds the present data. ElastiCache dates a backup by its own start, so the backup of any other
- * member would seem fresh, and replace better ones.
+ * Whether a member has current data. ElastiCache timestamps a backup with its start time, so a stale member's backup
+ * would look fresh and replace better ones.
  */
 export const isCurrent = ({ role, isPublished, shards, now }: Member): boolean => {
   if (role !== 'SECONDARY') return isPublished;

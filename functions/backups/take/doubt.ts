@@ -10,18 +10,24 @@ import { doubtAbout, type FoundBackup, newestBackup, whyTooSmall } from '../choo
 import { besideOf, isSame } from '../clusters.ts';
 import { mayHaveExpired, ownKeysPerShard } from '../contents.ts';
 
-/** Whether a new backup is in doubt. Doubt protects the last good backup, so the first backup is never in doubt. */
+/**
+ * Decides whether a new backup is suspect. The purpose is to protect the last good backup, so the first backup is never
+ * suspect.
+ */
 
 type Cache = Pick<BackedUpCache, 'flushedOnPurpose'>;
 
-/** The first loss on which nobody has decided. `good` is the newest backup without a doubt: it settles earlier losses. */
+/**
+ * Returns the first key loss that still needs a decision. `good` is the latest good backup, which settles any earlier
+ * loss.
+ */
 export const openLoss = (
   losses: readonly Loss[],
   { cache, good }: { readonly cache: Cache; readonly good: Manifest | undefined },
 ): Loss | undefined =>
   losses
     .filter(({ isFlush }) => !(isFlush && cache.flushedOnPurpose))
-    // People may accept a loss before a check has seen it.
+    // An operator may accept a loss before a check has detected it.
     .find(({ since, at }) => !good || Date.parse(good.dataFrom) < Date.parse(good.accepted ? since : at));
 
 export interface History extends Pick<Backup, 'afterMove'> {
@@ -29,11 +35,11 @@ export interface History extends Pick<Backup, 'afterMove'> {
   readonly found: readonly FoundBackup[];
   /** Undefined if the journal cannot be read. */
   readonly losses: readonly Loss[] | undefined;
-  /** When the snapshot of the last shard was taken. */
+  /** When the last shard's snapshot was taken. */
   readonly takenAt: string;
 }
 
-/** The doubt about a backup that nobody has accepted. Empty if there is none. */
+/** Returns the reason (`doubt`) that an unaccepted backup is suspect, or an empty object if it is good. */
 export const judgeBackup = (made: Manifest, history: History): Pick<Written, 'doubt' | 'isQuiet'> => {
   const { cache, losses, takenAt, afterMove = false } = history;
   const older = history.found.filter(({ at }) => at < Date.parse(made.dataFrom));
@@ -43,14 +49,14 @@ export const judgeBackup = (made: Manifest, history: History): Pick<Written, 'do
   const shrunk = whyShrunk(made, { ...history, good: good.manifest, counted });
   const loss = openLoss(losses ?? [], { cache, good: good.manifest });
   if (loss && Date.parse(takenAt) > Date.parse(loss.since)) {
-    const lost = `the check of ${dateOf(loss.at)} found that the cache had lost keys`;
-    // The page about a flush woke nobody. That is right only if the cache has filled again.
+    const lost = `the check on ${dateOf(loss.at)} found that the cache had lost keys`;
+    // The flush page did not open an incident, which is acceptable only if the cache has filled up again.
     return shrunk ? { doubt: `${shrunk}: ${lost}`, isQuiet: !loss.isFlush } : { doubt: lost, isQuiet: true };
   }
   if (shrunk) return { doubt: shrunk, isQuiet: afterMove };
-  // A backup without a doubt would settle a loss for good.
+  // A good backup would settle a loss permanently.
   const mayHideLoss = !losses && !afterMove && older.some(({ at, manifest }) => at > good.at && manifest?.doubt);
-  return mayHideLoss ? { doubt: 'it follows a backup in doubt, and the journal could not be read', isQuiet: true } : {};
+  return mayHideLoss ? { doubt: 'it follows a suspect backup, and the journal could not be read', isQuiet: true } : {};
 };
 
 interface Published {
@@ -60,8 +66,8 @@ interface Published {
 }
 
 /**
- * The doubt about a snapshot that was taken after clients had moved to the other cluster of its Region. A manifest names
- * no cluster, so no reader could find that out later.
+ * Marks a snapshot as suspect if it was taken after clients moved to the other cluster in its Region. A manifest does
+ * not identify its cluster, so this could not be detected later.
  */
 export const doubtIfLeft = (
   source: Cluster,
@@ -70,7 +76,10 @@ export const doubtIfLeft = (
   const beside = spareIn(cache, source.region) === undefined ? undefined : besideOf(cache, source);
   const since = beside && inUse && isSame(clusterNamedBy(cache, inUse), beside) ? inUse.promotedAt : undefined;
   if (!beside || since === undefined || takenAt <= since) return undefined;
-  return { doubt: `it is of ${source.id}, and clients have used ${beside.id} since ${dateOf(since)}`, isQuiet: true };
+  return {
+    doubt: `it comes from ${source.id}, but clients have used ${beside.id} since ${dateOf(since)}`,
+    isQuiet: true,
+  };
 };
 
 const whyShrunk = (
@@ -78,17 +87,19 @@ const whyShrunk = (
   { good, counted, cache, afterMove }: History & { readonly good: Manifest; readonly counted: Manifest | undefined },
 ): string | undefined => {
   if (made.keys === undefined) return whyTooSmall(made, good);
-  // Where it is not known which keys expire, half of them may have.
+  // If it is unknown which keys have a TTL, half of them may simply have expired.
   const isComparable = made.expiring !== undefined && counted?.expiring !== undefined;
   const fewer = isComparable && !isExpiry(counted, made) ? doubtAbout(made.keys, counted) : undefined;
   const why = fewer ?? (isExpiry(good, made) ? undefined : whyTooSmall(made, good));
   if (!afterMove) return cache.flushedOnPurpose ? undefined : why;
-  // Clients have had some seconds to write to a cluster that was empty.
+  // Clients have had a few seconds to write to a cluster that was empty.
   const isEmpty = (made.keys - ownKeysPerShard * made.shards.length) * 100 <= (counted?.keys ?? 0);
   return why && isEmpty ? `clients were moved to an almost empty cluster: ${why}` : undefined;
 };
 
-/** With as many expiring keys as before, the files are small for another reason, such as a loss after the count. */
+/**
+ * If there are as many expiring keys as before, the files are small for another reason, such as a loss after the count.
+ */
 const isExpiry = (before: Manifest, made: Manifest): boolean =>
   Number(made.expiring) < Number(before.expiring) &&
   mayHaveExpired(before, made, Date.parse(made.dataFrom) - Date.parse(before.dataFrom));

@@ -8,23 +8,23 @@ interface Export {
   readonly backup: string;
   readonly bucket: string;
   readonly snapshot: SnapshotView;
-  /** Every object whose key begins with the name of the backup. */
+  /** Every object whose key begins with the backup name. */
   readonly listed: readonly ObjectView[];
   readonly now: Date;
 }
 
-/** If ElastiCache does not say that it exports, only a pause between its files shows their end. */
+/** If ElastiCache does not report that it is exporting, only a pause after the last file shows that it has finished. */
 const settledAfterMs = minuteMs;
 const stuckAfterMs = 10 * minuteMs;
 
 /**
- * How far the export of a snapshot is, and whether it must be started. Throws `BackupFailed` if ElastiCache has ended
- * it with files that are no backup. Pure.
+ * Returns the progress of a snapshot export, and whether the export must be started. Throws `BackupFailed` if
+ * ElastiCache finished with files that are not a valid backup. Pure.
  */
 export const judgeExport = ({ backup, bucket, snapshot, listed, now }: Export): Progress & { isDue: boolean } => {
   const files = filesOf(backup, listed);
   if (snapshot.status.endsWith('failed')) throw new BackupFailed(`the snapshot ${backup} is ${snapshot.status}`);
-  // While ElastiCache exports a snapshot, nobody can delete it.
+  // A snapshot cannot be deleted while ElastiCache is exporting it.
   const isIdle = snapshot.status === 'available';
   if (!snapshot.hidesShards) {
     const wanted = snapshot.shards.length;
@@ -44,9 +44,9 @@ export const judgeExport = ({ backup, bucket, snapshot, listed, now }: Export): 
   );
 };
 
-/** ElastiCache numbers the files of an export. Whether it begins at 0 or at 1 is not known. */
+/** ElastiCache numbers the files in an export. It is not known whether the numbering starts at 0 or 1. */
 export const flawOf = (files: readonly ObjectView[]): string | undefined => {
-  if (files.length === 0) return 'without a file that ends in .rdb';
+  if (files.length === 0) return 'without any .rdb file';
   const numbers = files.flatMap(({ key }) => /-(\d{4})\.rdb$/.exec(key)?.[1] ?? []).map(Number);
-  return Math.max(...numbers) > files.length ? 'with a gap in the numbers of its files' : undefined;
+  return Math.max(...numbers) > files.length ? 'with a gap in its file numbering' : undefined;
 };

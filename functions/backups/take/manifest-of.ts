@@ -11,21 +11,24 @@ interface Exported {
   readonly source: NonNullable<Backup['source']>;
   readonly snapshot: SnapshotView;
   readonly bucket: string;
-  /** In the order of the shards. */
+  /** In shard order. */
   readonly files: readonly ObjectView[];
   readonly group: ClusterView | undefined;
-  /** Undefined if they could not be read. */
+  /** Undefined if the tags could not be read. */
   readonly tags?: Tags | undefined;
   readonly earlier?: readonly FoundBackup[];
 }
 
-/** What a backup holds, and when its last shard was taken. Throws if the file of a shard is missing. */
+/**
+ * Builds a backup's manifest, and returns when its last shard's snapshot was taken. Throws if a shard's file is
+ * missing.
+ */
 export const manifestOf = (
   { cache, name, openedAt }: Backup,
   exported: Exported,
 ): { readonly manifest: Manifest; readonly takenAt: string } => {
   const { region, source, snapshot, bucket, files, group } = exported;
-  // Files may have arrived since `ExportSnapshot` judged them.
+  // More files may have arrived since `ExportSnapshot` checked them.
   const flaw = snapshot.hidesShards && flawOf(files);
   if (flaw) throw new BackupFailed(`ElastiCache exported ${name} ${flaw}`);
   const parts: SnapshotView['shards'] = snapshot.hidesShards ? files.map(() => ({})) : snapshot.shards;
@@ -34,7 +37,7 @@ export const manifestOf = (
     if (!file) throw new BackupFailed(`file ${shard + 1} of ${name} is not in ${bucket}`);
     return { key: file.key, bytes: file.bytes, etag: file.etag, ...(slots !== undefined && { slots }) };
   });
-  // The oldest time of all shards counts, because later writes may be missing in one of them.
+  // Use the earliest time across all shards, because later writes may be missing from one of them.
   const [dataFrom = openedAt, ...later] = snapshot.shards.flatMap((shard) => shard.dataFrom ?? []).sort();
   const { contents, cluster, port, replicas } = source;
   const { engine, engineVersion, nodeType, storedBytes } = snapshot;
@@ -60,8 +63,9 @@ export const manifestOf = (
 };
 
 /**
- * The settings that may need an earlier backup. A busy cluster does not tell its tags: then they are those that were
- * last read. So are the limits, which cap the bill. Nobody can set the tags that begin with `aws:`, such as CloudFormation's.
+ * Returns the settings that may have to come from an earlier backup. A busy cluster does not report its tags, so the
+ * last known tags are used. The same applies to the usage limits, which cap the bill. Tags that begin with `aws:`, such
+ * as CloudFormation's, are dropped because they cannot be set.
  */
 const handedOn = ({ region, tags: read, group, earlier = [] }: Exported): ClusterSettings => {
   const before = earlier.toSorted((a, b) => b.at - a.at).flatMap(({ manifest }) => manifest ?? []);
@@ -77,5 +81,5 @@ const handedOn = ({ region, tags: read, group, earlier = [] }: Exported): Cluste
   };
 };
 
-/** The manifest of a backup that a person has accepted. */
+/** Returns the manifest of a backup that an operator has accepted. */
 export const asAccepted = ({ doubt: _, ...manifest }: Manifest): Manifest => ({ ...manifest, accepted: true });

@@ -22,15 +22,18 @@ export interface Left extends CacheHere {
   /** This Region's cluster, and the one that clients use now. */
   readonly left: Counted;
   readonly used: Counted;
-  /** The cluster in use was created without data. That may be long ago, so it does not show that `left` is obsolete. */
+  /**
+   * The active cluster was created without data. That may have been long ago, so it does not prove that `left` is
+   * obsolete.
+   */
   readonly isEmptied?: boolean;
-  /** The time of the move, if this Region learns of it late. Whoever made it may have gone. */
+  /** The time of the cutover, if this Region learned of it late. Whoever made it may no longer be around. */
   readonly missedAt?: string | undefined;
-  /** The incidents of the outage that the move ends. */
+  /** The open incidents of the outage that the cutover ends. */
   readonly open: readonly Trouble[];
 }
 
-/** Clients have moved from this Region's cluster to the one of another Region. */
+/** The page for clients that have moved from this Region's cluster to another Region's. */
 export const cacheFollowsPage = ({
   name,
   cache,
@@ -48,19 +51,19 @@ export const cacheFollowsPage = ({
   headline: `clients use ${published}`,
   about: ['Lead clients home after a restore'],
   clients: { state: 'unchecked' },
-  summary: `The parameter in ${here} now points to ${published} too. Old connections still go to ${here}.`,
+  summary: `The parameter in ${here} now also points to ${published}. Existing connections still go to ${here}.`,
   move: { stage: 'done', from: here, to: published },
   todo: holdsFarLess(used, left)
-    ? `${isEmptied ? `Delete ${left.id} only if nobody needs its keys` : `Do not delete ${left.id} yet`}: it holds far more keys than the cluster that clients use.`
+    ? `${isEmptied ? `Delete ${left.id} only if its keys are no longer needed` : `Do not delete ${left.id} yet`}: it holds far more keys than the cluster that clients use.`
     : `Decide what to do with ${left.id} in ${here}.`,
   facts: [
     keysLine(left),
     keysLine(used),
     ...(isEmptied ? [`${used.id} was created without data.`] : []),
-    `Nothing copies keys from ${left.id} to ${used.id}. Before you delete ${left.id}, check that the metric SetTypeCmds is zero on each of its primary nodes.`,
+    `Keys are not copied from ${left.id} to ${used.id}. Before you delete ${left.id}, check that the SetTypeCmds metric is zero on each of its primary nodes.`,
     ...nextRestoreLines({ name, cache, here, left, used }),
   ],
-  // A run would hold such a move.
+  // Do not suggest a cutover that a run would block.
   requests:
     isEmptied || left.count.outcome !== 'answered' || holdsFarLess(left, used)
       ? []
@@ -69,17 +72,17 @@ export const cacheFollowsPage = ({
             ...existingRequest(
               { name, cache },
               left,
-              `To move clients back to ${left.id} without what they have written since, if its data is not damaged ${mayStop}`,
+              `To move clients back to ${left.id} and lose their writes since the cutover, if its data is intact ${mayStop}`,
             ),
             condition: 'if',
           },
         ],
   details: cache.restore[here]
     ? [
-        advice`To see how clients can return with the data of ${used.id}, run: ${gdfCommand('restore', name, { region: here, fresh: true, dryRun: true })}`,
+        advice`To see how to move clients back with the data from ${used.id}, run: ${gdfCommand('restore', name, { region: here, fresh: true, dryRun: true })}`,
       ]
     : [],
-  // From now on, applications here may be unable to write, and no check would see that.
+  // Applications in this Region may now be unable to write, and no check would detect that.
   ...(missedAt && !namesPath(cache, { from: here, to: published }) && { wakes: true, occasion: missedAt }),
   ends: [...new Set<Trouble>(['ALARM', ...open])],
 });
@@ -87,13 +90,13 @@ export const cacheFollowsPage = ({
 const nextRestoreLines = ({ name, cache, here, left, used }: Omit<Left, 'open'>): readonly string[] => {
   if (spareIn(cache, here) !== undefined) return [];
   return cache.restore[here]
-    ? [`If ${used.region} is lost, no backup can be restored here while ${left.id} exists.`]
+    ? [`If ${used.region} is lost, no backup can be restored in this Region while ${left.id} exists.`]
     : [
-        `If ${used.region} is lost, no Region can restore the cache. To change that, ${settingsToAdd(name, cache)}. Then delete ${left.id}.`,
+        `If ${used.region} is lost, no Region can restore the cache. To fix this, ${settingsToAdd(name, cache)}. Then delete ${left.id}.`,
       ];
 };
 
-/** The parameter names another cluster of this Region, and no run has reported that. */
+/** The page for a parameter that points to a different cluster in this Region, although no run has reported it. */
 export const unreportedMovePage = (
   { name, here }: CacheHere,
   { left, used, endpoint }: { readonly left: Cluster; readonly used: Cluster; readonly endpoint: string },
@@ -101,35 +104,38 @@ export const unreportedMovePage = (
   kind: 'ledTo',
   datastore: name,
   region: here,
-  headline: 'no run has reported it',
+  headline: 'not reported by any run',
   about: ['Restore a cache'],
   clients: { state: 'unchecked' },
   summary: `The parameter now points to ${used.id} in ${here}.`,
   move: { stage: 'done', from: left.region, to: here },
   todo: stating(
     'RestartClients',
-    `Restart the clients that keep their connections: they may still write to ${left.id} in ${left.region}.`,
+    `Restart any clients with long-lived connections, because they may still be writing to ${left.id} in ${left.region}.`,
   ),
   facts: [
-    `The parameter points to ${endpoint}. A restore has ended early, or somebody has published that by hand.`,
-    stating('AllLost', `Clients get the data that ${used.id} holds. Nothing copies the keys of ${left.id}.`),
+    `The parameter points to ${endpoint}. Either a restore ended early, or someone published it manually.`,
+    stating('AllLost', `Clients get the data that is currently in ${used.id}. Keys are not copied from ${left.id}.`),
   ],
   requests: [{ why: 'To back up the new cluster', region: here, machine: names.backup, input: { cache: name } }],
 });
 
 interface Followed extends CacheHere {
   readonly record: string;
-  /** The host to which the record pointed, and the one to which it points now. */
+  /** The DNS record's previous host and its current one. */
   readonly from?: string | undefined;
   readonly endpoint: string;
 }
 
-/** `WatchCaches` has changed the DNS record of a cache that takes writes. A restore could not, or somebody edited it. */
+/**
+ * The page for a DNS record that `WatchCaches` has corrected for a cache that accepts writes. Either a restore could
+ * not update it, or it was edited.
+ */
 export const recordFollowsPage = ({ name, here, record, from, endpoint }: Followed): Page => ({
   kind: 'over',
   datastore: name,
   region: here,
-  headline: 'the DNS record follows',
+  headline: 'DNS record updated',
   about: ['Restore a cache'],
   clients: {
     state: 'served',
@@ -139,33 +145,33 @@ export const recordFollowsPage = ({ name, here, record, from, endpoint }: Follow
   move: { stage: 'past', to: here },
   todo:
     from === undefined
-      ? `If you pointed clients to the cluster by hand, point them to ${record} again.`
+      ? `If you pointed clients to the cluster manually, point them back to ${record}.`
       : stating(
           'RestartClients',
-          `Restart the clients of ${record} that keep their connections: they may still write to ${from}.`,
+          `Restart any clients with long-lived connections through ${record}, because they may still be writing to ${from}.`,
         ),
   facts: [
     `${record} now points to ${endpoint}.`,
     ...(from === undefined
       ? []
       : [
-          `It pointed to ${from}. Nothing copies what clients wrote there.`,
-          'If nobody moved the cache lately, CloudTrail (ChangeResourceRecordSets) shows who edited the record.',
-          `If you pointed clients to the cluster by hand, point them to ${record} again.`,
+          `It previously pointed to ${from}. Data that clients wrote there is not copied.`,
+          'If the cache was not moved recently, check CloudTrail (ChangeResourceRecordSets) to see who edited the DNS record.',
+          `If you pointed clients to the cluster manually, point them back to ${record}.`,
         ]),
   ],
   ends: ['DIFFERENCE/RecordNotChanged'],
 });
 
-/** `published` shows which Regions do not answer. */
+/** `published` shows which Regions are not responding. */
 type Seen = CacheHere & { readonly published?: Recalled['published'] | undefined };
 
 /** A parameter that `WatchCaches` can neither confirm nor repair. */
 export interface Unconfirmed extends Seen {
   readonly doubted: Doubted;
-  /** The cluster that clients shall use, by the parameters that nothing contradicts. */
+  /** The cluster that clients should use, according to the parameters that nothing contradicts. */
   readonly believed: Cluster | undefined;
-  /** What became of a write through this Region's parameter, if there is one. */
+  /** The result of a write through this Region's parameter, if it has one. */
   readonly availability: Pick<Availability, 'state'> | undefined;
 }
 
@@ -175,7 +181,7 @@ const unconfirmedIn = (datastore: string, region: string): Omit<Page, 'clients' 
   region,
   headline: 'Unconfirmed',
   about: ['Unconfirmed'],
-  // The released key of these pages has no name.
+  // The released dedup key for these pages does not include a problem name.
   opens: 'DIFFERENCE',
 });
 
@@ -205,14 +211,14 @@ export const cacheUnconfirmedPage = ({
     move: isForPeople && clusters.some(({ region }) => region !== cache.home) ? fromHome(cache) : undefined,
     todo: isForPeople
       ? 'Move all clients to the cluster that has the current data.'
-      : `Find out why ${doubted.parameter.primaryRegion} does not confirm it.`,
+      : `Find out why ${doubted.parameter.primaryRegion} does not confirm the parameter.`,
     facts: [
       `Not confirmed: ${doubtOf(doubted)}.`,
-      ...(isServedHere ? [`A test write through the parameter of ${here} passed.`] : []),
+      ...(isServedHere ? [`A test write through the parameter in ${here} passed.`] : []),
       isForPeople
-        ? `CloudTrail (PutParameter) shows who wrote ${names.endpointParameter(name)} in ${doubted.region}. Or the Regions have different configurations.`
-        : `When it is confirmed, ${here} copies it.`,
-      `Until then, ${here} changes neither its parameter nor the DNS record. This page is repeated every hour.`,
+        ? `Check CloudTrail (PutParameter) to see who wrote ${names.endpointParameter(name)} in ${doubted.region}. Alternatively, the Regions may have different configurations.`
+        : `${here} will copy the parameter once it is confirmed.`,
+      `Until then, ${here} will not change its parameter or the DNS record. This page repeats hourly.`,
     ],
     requests: (isForPeople ? clusters : []).map((cluster) => moveOfAll({ name, cache, published }, cluster)),
   };
@@ -222,40 +228,46 @@ const fromHome = (cache: BackedUpCache): Page['move'] => ({ stage: 'offered', to
 
 const moveOfAll = ({ published, ...subject }: Omit<Seen, 'here'>, cluster: Cluster): PageRequest => {
   const isDark = published?.get(cluster.region)?.outcome === 'dark';
-  const why = `To move all clients to ${cluster.id}, if it has the current data${isDark ? ', once its Region answers' : ''} ${mayStop}`;
+  const why = `To move all clients to ${cluster.id}, if it has the current data${isDark ? ', once its Region responds' : ''} ${mayStop}`;
   return { ...existingRequest(subject, cluster, why), purpose: 'PointClients', condition: isDark ? 'once' : 'if' };
 };
 
-/** A Region has lost its parameter, and cannot tell which cluster clients use. */
+/** The page for a Region that has lost its parameter and cannot determine which cluster clients use. */
 export const cacheUnpublishedPage = ({ name, cache, here, published }: Seen, why: string): Page => ({
   ...unconfirmedIn(name, here),
   clients: {
     state: 'unchecked',
-    groups: [{ kind: 'parameter', name: here, state: 'unserved', why: 'they get no endpoint' }],
+    groups: [{ kind: 'parameter', name: here, state: 'unserved', why: 'it does not contain an endpoint' }],
   },
   move: fromHome(cache),
   todo: 'Move all clients to the cluster that has the current data.',
   facts: [
-    `${names.endpointParameter(name)} is missing or invalid in ${here}, and none can be read in ${refugeOf(cache, here)}.`,
-    `${here} does not publish ${clusterIn(cache, here)}, because clients may have left it: ${why}.`,
-    'This page is repeated every hour.',
+    `${names.endpointParameter(name)} is missing or invalid in ${here}, and cannot be read in ${refugeOf(cache, here)}.`,
+    `${here} will not publish ${clusterIn(cache, here)}, because clients may have left it: ${why}.`,
+    'This page repeats hourly.',
   ],
   requests: clustersOf(cache).map((cluster) => moveOfAll({ name, cache, published }, cluster)),
 });
 
-/** A deployment has removed the spare that clients use. To publish the first cluster would send them back to old data. */
+/**
+ * The page for a deployment that removed the spare that clients use. Publishing the first cluster would send them back
+ * to stale data.
+ */
 export const spareRemovedPage = ({ name, here }: CacheHere, spare: string): Page => ({
   ...unconfirmedIn(name, here),
   clients: { state: 'unchecked' },
-  summary: `The parameter points to ${spare}, which the configuration no longer has.`,
-  todo: `Set backups.${name}.restore.${here}.spare to '${spare}' again, and deploy to both Regions.`,
+  summary: `The parameter points to ${spare}, which is no longer in the configuration.`,
+  todo: `Set backups.${name}.restore.${here}.spare back to '${spare}' and deploy to both Regions.`,
   facts: [
-    `Until then, ${spare} gets no backups, and its outage is not paged.`,
-    `${here} leaves the parameter and the DNS record as they are. This page is repeated every hour.`,
+    `Until then, ${spare} will not be backed up, and you will not be paged if it goes down.`,
+    `${here} will leave the parameter and the DNS record unchanged. This page repeats hourly.`,
   ],
 });
 
-/** The DNS record shows that the other Region has taken the clients, and its parameter cannot be read. */
+/**
+ * The page that is sent when the DNS record shows that the other Region has taken over the clients, but its parameter
+ * cannot be read.
+ */
 export const cacheReplacedPage = (
   { name, cache, here, own }: CacheHere & { readonly own: Cluster },
   why: string,
@@ -271,14 +283,14 @@ export const cacheReplacedPage = (
           name: here,
           mayBeHighest: true,
           state: 'unknown',
-          why: `${there} seems to have taken over`,
+          why: `${there} appears to have taken over`,
         },
       ],
     },
-    todo: stating('StrayWrites', `Keep writers away from ${own.id}. Nothing copies its keys to ${there}.`),
+    todo: stating('StrayWrites', `Keep writers away from ${own.id}. Its keys are not copied to ${there}.`),
     facts: [
-      `The DNS record was left alone: ${ended(why)}`,
-      `${here} copies the parameter of ${there} once it can read it. This page is repeated every hour.`,
+      `The DNS record was left unchanged: ${ended(why)}`,
+      `${here} will copy the parameter from ${there} once it can read it. This page repeats hourly.`,
       advice`To see both Regions, run: ${gdfCommand('status', name)}`,
     ],
   };

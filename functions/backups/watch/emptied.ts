@@ -1,8 +1,9 @@
 import type { HeldShard } from '../../contract/lineage.ts';
 
 /**
- * The shards that came back empty between two checks. A cache without a standby has no heartbeat. A node that restarted
- * has another replication stream, and far fewer keys. A failover within the Region changes only the stream.
+ * Lists the shards that came back empty between two checks. A cache without a standby has no heartbeat, so a restarted
+ * node is recognised by a new replication stream and far fewer keys. A failover within the Region changes only the
+ * stream.
  */
 export const emptiedShards = (before: readonly HeldShard[], now: readonly HeldShard[]): readonly string[] => {
   const ended = before.filter(({ stream }) => !now.some((each) => each.stream === stream));
@@ -11,15 +12,15 @@ export const emptiedShards = (before: readonly HeldShard[], now: readonly HeldSh
     return begun
       .filter(({ shard, keys }) => ended.some((then) => then.shard === shard && keys < then.keys / 2))
       .map(({ shard }) => shard);
-  // A resharding renames shards, and moves keys between them. Only the sum is comparable then.
+  // Resharding renames shards and moves keys between them, so only the totals are comparable.
   const isLost = ended.length > 0 && keysOf(before) - keysOf(now) > keysOf(ended) / 2;
   return isLost ? begun.map(({ shard }) => shard) : [];
 };
 
-/** A small cache loses half its keys in ordinary use. */
+/** A small cache can lose half its keys in normal use. */
 const minFlushedKeys = 100;
 
-/** Whether the cache lost most of its keys between two checks, while every node kept its replication stream. */
+/** Whether the cache lost most of its keys between two checks while every node kept its replication stream. */
 export const wasFlushed = (before: readonly HeldShard[], now: readonly HeldShard[]): boolean =>
   before.every(({ stream }) => now.some((each) => each.stream === stream)) &&
   keysOf(before) - keysOf(now) > Math.max(keysOf(now), minFlushedKeys);

@@ -14,14 +14,14 @@ import { minuteMs } from '../../shared/time.ts';
 import { contentsOf, mayHaveExpired } from '../contents.ts';
 import { emptiedShards, wasFlushed } from './emptied.ts';
 
-/** How a Region's note on one of its clusters changes with each check, and with each restore. */
+/** Updates a Region's journal record for one of its clusters after each check and each restore. */
 
 const checkEveryMs = minuteMs;
 
-/** When clients are seen to use a cluster. */
+/** The moment when clients are first observed using a cluster. */
 export interface Arrival {
   readonly now: Date;
-  /** Since when the parameter names the cluster. Only in a Region with a spare. */
+  /** When the parameter started pointing to the cluster. Set only in a Region with a spare. */
   readonly movedAt?: string | undefined;
 }
 
@@ -33,17 +33,20 @@ interface Check extends Arrival {
 
 interface Lost {
   readonly shards: readonly string[];
-  /** No node is seen to have restarted. */
+  /** No node restart was detected. */
   readonly isFlush: boolean;
-  /** The cache forbids INFO, or does not say which keys expire. So nothing names the cause. */
+  /** The cause is unknown, because the cache forbids INFO or does not report which keys expire. */
   readonly isCauseOpen?: true;
 }
 
-/** The note after a check of the cluster that serves clients, and the loss to page. A partial count shows no loss. */
+/**
+ * Returns the record after a check of the active cluster, and any key loss to page. A partial count never indicates a
+ * loss.
+ */
 export const afterCheck = (noted: Held, check: Check): { readonly held: Held; readonly lost?: Lost } => {
   const { read, now } = check;
   const before = isUnused(noted) ? withClients(noted.restored, check) : noted;
-  // A cache without nodes shows no replication id. Its data begins anew only with its creation.
+  // A serverless cache does not report a replication ID. Its data is reset only when it is recreated.
   const { hasNodes } = traitsOf(check.cache);
   const shards = read.flatMap(({ shard, offset, keys, expiring, averageTtlMs }) =>
     keys === undefined
@@ -64,7 +67,7 @@ const lostSince = (
 ): Lost | undefined => {
   const hasShrunk = wasFlushed(before.shards, shards);
   const emptied = hasShrunk ? shards.map(({ shard }) => shard) : emptiedShards(before.shards, shards);
-  // Where INFO is forbidden, nothing tells a flush from the restart of a node.
+  // If INFO is forbidden, a flush cannot be distinguished from a node restart.
   const isFlush = hasShrunk && (!traitsOf(cache).hasNodes || read.every(({ offset }) => offset));
   if (emptied.length === 0 || (isFlush && cache.flushedOnPurpose)) return undefined;
   const inEmptied = (all: readonly HeldShard[]) => contentsOf(all.filter(({ shard }) => emptied.includes(shard)));
@@ -77,8 +80,8 @@ const lostSince = (
 };
 
 /**
- * The note while the cluster is being replaced. If clients have left, its successor begins with other data, and has lost
- * nothing. If they wait for it, only a restore gives them their keys.
+ * Returns the record while the cluster is being replaced. If clients have left, the replacement starts with different
+ * data, which is not a loss. If they are waiting for it, only a restore brings back their keys.
  */
 export const whileReplaced = (
   held: Held,
@@ -88,40 +91,51 @@ export const whileReplaced = (
   restored: isDeleting && isUnused(held) ? undefined : held.restored,
 });
 
-/** Whether the cluster to which a run moves the clients was created empty, and has had none before. */
+/** Whether the cluster that a run moves clients to was created empty and has never had clients. */
 export const startsEmpty = ({ empty, isFirstUseOfEmpty }: Restoration): boolean => Boolean(empty || isFirstUseOfEmpty);
 
-/** The cluster that a run makes for clients. Undefined for a test, and for a move to a cluster that has data. */
+/**
+ * Describes the cluster that a run creates for clients. Undefined for a test, and for a cutover to a cluster that
+ * already has data.
+ */
 export const restoredBy = (restore: Restoration): Restored | undefined => {
   const { manifest, region, openedAt, test, backup: named, servedBy, keepClients } = restore;
   if (startsEmpty(restore)) return { region, backup: emptyOrigin, dataFrom: emptyDataFrom, openedAt };
   if (!manifest || test) return undefined;
-  // A move on purpose names its backup too, and asks to keep the clients.
+  // A planned cutover also specifies its backup, but asks to keep the clients where they are.
   const isRollback = named !== undefined && servedBy !== undefined && !keepClients;
   return { region, backup: manifest.backup, dataFrom: manifest.dataFrom, openedAt, ...(isRollback && { isRollback }) };
 };
 
-/** Whether a run gave clients another cluster. With `existing`, it may only have published theirs again. */
+/**
+ * Whether a run moved clients to a different cluster. With `existing`, it may only have republished their current one.
+ */
 export const hasMovedClients = ({ restore, published }: RestoreState): boolean =>
   published?.record !== undefined && (!restore.existing || (published.record.promotedAt ?? '') >= restore.openedAt);
 
-/** The note after a run has moved clients to the cluster. With that, people have decided on its earlier losses. */
+/**
+ * Returns the record after a run has moved clients to the cluster, which counts as a decision on its earlier key
+ * losses.
+ */
 export const afterMove = (held: Held, { restore, ...arrival }: Arrival & { readonly restore: Restoration }): Held => {
   if (isUnused(held) && restore.existing) return withClients(held.restored, arrival);
   const made = restoredBy(restore);
   if (made) return withClients(made, arrival);
-  // They have seen what the cluster holds, so what it lost without clients is no news.
+  // The operator has seen the cluster's contents, so anything that it lost while unused does not need to be reported.
   if (restore.accept) return { shards: [], restored: held.restored };
   return { ...held, losses: held.losses?.filter(({ at }) => at >= restore.openedAt) };
 };
 
-/** Whether clients have used the cluster that has this id now. */
+/** Whether clients have used the cluster that currently has this ID. */
 export const hasHadClients = (held: Held): boolean => held.shards.length > 0 && !isUnused(held);
 
 const isUnused = (held: Held): held is Held & { readonly restored: Restored } =>
   held.restored !== undefined && held.restored.usedAt === undefined;
 
-/** Until the move, the Region's other cluster went on making backups. Every release judges those by `openedAt`. */
+/**
+ * The Region's other cluster kept creating backups until the cutover. Every release evaluates those backups against
+ * `openedAt`.
+ */
 const withClients = (restored: Restored, { now, movedAt = '' }: Arrival): Held => ({
   shards: [],
   restored: {

@@ -12,38 +12,38 @@ import type { Judged } from '../parameter/trust.ts';
 
 type ByRegion = ReadonlyMap<Region, PublishedResult>;
 
-/** The parameters of a cache, and what this Region remembers of its own. */
+/** A cache's parameters, and this Region's recorded copy of its own parameter. */
 export interface Recalled extends CacheHere {
-  /** What Parameter Store holds. */
+  /** The values in Parameter Store. */
   readonly stored: ByRegion;
-  /** The same, with `lost` as this Region's parameter. */
+  /** Like `stored`, but with `lost` substituted for this Region's parameter. */
   readonly published: ByRegion;
   readonly noted: CallResult<PublishedEndpoint | undefined>;
-  /** The noted value, if this Region's parameter has lost it. */
+  /** The recorded value, if this Region's parameter has lost it. */
   readonly lost?: PublishedEndpoint;
 }
 
-/** What a move of clients has left behind, besides the parameters. */
+/** The evidence of a cutover, apart from the parameters. */
 export interface Traced {
   /** The highest epoch that is known without the parameters. */
   readonly epoch: Epoch | undefined;
-  /** Why clients may use the other Region. */
+  /** The reason that clients may be using the other Region. */
   readonly doubt?: string | undefined;
 }
 
-/** A cluster, as ElastiCache describes it. */
+/** A cluster and its description from ElastiCache. */
 export interface ReadCluster extends Cluster {
   readonly member: CallResult<MemberView>;
 }
 
-/** What a pass of `WatchCaches` reads before it changes anything. */
+/** The state that a `WatchCaches` pass reads before it changes anything. */
 export interface CacheObservation extends Recalled {
   readonly judged: readonly Judged[];
   /** This Region's clusters. */
   readonly clusters: readonly ReadCluster[];
-  /** The one of them that clients use, or used last. */
+  /** The local cluster that clients use or last used. */
   readonly own: ReadCluster & { readonly isGuess: boolean };
-  /** The id of the spare that clients use, if the configuration no longer has it. */
+  /** The ID of the spare that clients use, if it is no longer in the configuration. */
   readonly removedSpare?: string | undefined;
   readonly copies: Copies;
   /** Read only if this Region would publish its own cluster. */
@@ -51,13 +51,16 @@ export interface CacheObservation extends Recalled {
   readonly now: Date;
 }
 
-/** Whether the published cluster of a cache serves its clients. */
+/** Whether clients can write to a cache's published cluster. */
 export interface CacheAvailability extends Availability {
-  /** Neither the cluster nor ElastiCache in its Region answers here. Perhaps nothing there can page people. */
+  /**
+   * Neither the cluster nor ElastiCache in its Region responds to this Region, so that Region may be unable to send
+   * pages.
+   */
   readonly isRegionSilent: boolean;
-  /** The cluster answers, and refuses this Region's login. Clients may have another one. */
+  /** The cluster responds but rejects this Region's credentials. Clients may have different credentials. */
   readonly isLoginRefused: boolean;
-  /** Some shards take no writes, but not all. */
+  /** Some shards, but not all, do not accept writes. */
   readonly hasLivingShard?: boolean;
   /** What the cache's DNS name resolves to, if it has one. */
   readonly name?: Resolved | undefined;

@@ -21,18 +21,18 @@ import { askedFor } from '../restore/empty.ts';
 import type { CacheOutageSeen } from './outage-seen.ts';
 
 interface Advised extends Omit<CacheOutageSeen, 'refuge'> {
-  /** The Region of the cluster in use. */
+  /** The active cluster's Region. */
   readonly published: Region;
   readonly obstacles: readonly RestoreFinding[];
-  /** The Region and the id of the cluster that a restore would create. */
+  /** The Region and ID of the cluster that a restore would create. */
   readonly refuge: Region;
   readonly id: string;
 }
 
-/** With a `todo`, it knows more than the words of its step say. */
+/** A `todo` replaces the step's default wording with more specific advice. */
 type Guidance = Pick<Page, 'todo' | 'move' | 'facts' | 'requests' | 'commands'>;
 
-/** What the page of an outage advises for a step. */
+/** Returns an outage page's advice for a step. */
 export const guidanceFor = (step: CacheStep, seen: Advised): Guidance => {
   const way = adviceFor[step](seen);
   return withOtherRegion({ ...way, todo: way.todo ?? wordsOfStep(step, factsOf(seen)) }, { ...seen, step });
@@ -47,7 +47,8 @@ const factsOf = ({ cache, here, inUse, refuge, id, availability, stopped }: Advi
   isUnseen: inUse.region !== here,
 });
 
-const notByItself = 'Nothing restores it by itself, because a restore loses all writes since the last backup.';
+const notByItself =
+  'The cache is not restored automatically, because a restore loses all writes since the last backup.';
 
 const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
   EndRefusal: (seen) => ({ facts: toLargerNodes(seen) }),
@@ -55,10 +56,10 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
   AwaitCluster: () => ({ facts: [] }),
   ChooseBackup: ({ name, inUse, published }) => ({
     facts: [
-      'If it was deleted for a rollback, name the backup that was chosen. The newest one may hold the bad data.',
-      advice`To see the backups, run: ${gdfCommand('backups', name)}`,
+      'If it was deleted for a rollback, specify the backup that was chosen. The latest one may contain the bad data.',
+      advice`To list the backups, run: ${gdfCommand('backups', name)}`,
     ],
-    // A colleague may be waiting to restore an older backup, so the page starts no restore.
+    // A colleague may be waiting to restore an older backup, so the page suggests only a dry run.
     requests: [
       {
         ...dryRunRequest(name, published, `To choose a backup, once ${inUse.id} is gone`),
@@ -68,18 +69,18 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
     ],
   }),
   ReadRefuge: ({ name, refuge }) => ({
-    facts: [advice`To see whether ${refuge} answers you, and what it holds, run: ${gdfCommand('status', name)}`],
+    facts: [advice`To check whether you can reach ${refuge} and what it contains, run: ${gdfCommand('status', name)}`],
   }),
   ResumeRestore: ({ name, refuge, id, stopped, unused }) => {
     const { region, asked } = stopped ?? { region: refuge, asked: askedFor(unused) };
     return {
       facts: [
         stopped
-          ? 'Somebody has stopped a restore, and no other one is seen to run.'
-          : `ElastiCache is creating ${id}, but no run is seen that would move clients there.`,
+          ? 'Someone stopped a restore, and no other restore appears to be running.'
+          : `ElastiCache is creating ${id}, but there appears to be no run that would move clients to it.`,
       ],
       requests: [
-        { why: 'To continue', purpose: 'EndOutage', region, machine: names.restore, input: { cache: name, ...asked } },
+        { why: 'To resume', purpose: 'EndOutage', region, machine: names.restore, input: { cache: name, ...asked } },
       ],
     };
   },
@@ -96,7 +97,7 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
     facts: [...obstacles.map(describe).map(storedAdvice), notByItself],
     requests: restoreRequests(name, refuge).map((each) => ({
       ...each,
-      why: `${each.why}, once that is corrected`,
+      why: `${each.why}, once that is fixed`,
       condition: 'once',
     })),
   }),
@@ -114,12 +115,12 @@ const toLargerNodes = ({ name, cache, published, availability }: Advised): reado
       ]
     : [];
 
-/** The steps that offer to restore the cache, or to move its clients. */
+/** The steps that suggest restoring the cache or moving its clients. */
 const restoringSteps: readonly CacheStep[] = ['CompareClusters', 'ClearRefuge', 'CorrectFindings', 'Restore'];
 
 /**
- * A Region that answers may be unable to create a cluster, and applications may be unable to leave it. So the page also
- * offers the Region that a restore does not take by default.
+ * A responsive Region may be unable to create a cluster, and applications may be unable to leave it. The page therefore
+ * also suggests the Region that a restore does not use by default.
  */
 const withOtherRegion = (
   way: Guidance & { readonly todo: Advice },
@@ -130,7 +131,7 @@ const withOtherRegion = (
   const offers: PageRequest[] = [];
   if (restoringSteps.includes(step) && refuge === published && isFreeAbroad && cache.restore[abroad])
     offers.push({
-      ...restoreRequest(name, abroad, `If that is not possible, to restore it in ${abroad}`),
+      ...restoreRequest(name, abroad, `To restore it in ${abroad}, if that is not possible`),
       condition: 'if',
     });
   const isOffered = [...(way.requests ?? []), ...offers].some(({ region }) => region === abroad);
@@ -141,7 +142,7 @@ const withOtherRegion = (
   const setting = isStranding && !mayStay ? [`To restore it in ${here} instead, ${settingsToAdd(name, cache)}`] : [];
   if (mayStay)
     offers.push(
-      dryRunRequest(name, here, `To check a restore in ${here} instead, which needs the deletion of ${inUse.id}`),
+      dryRunRequest(name, here, `To check a restore in ${here} instead, which requires deleting ${inUse.id}`),
     );
   const requests = [...(way.requests ?? []), ...offers];
   return {
@@ -153,22 +154,25 @@ const withOtherRegion = (
   };
 };
 
-/** A cluster that a restore could not create never had data. */
+/** A cluster that a restore failed to create never had any data. */
 const deletionOfFailed = ({ refuge: region, id, unused }: Advised): readonly PageCommand[] =>
   unused?.backup !== undefined && unused.status.endsWith('failed')
     ? [{ why: `To delete ${id}`, command: deletionOf({ region, id, kind: unused.kind }) }]
     : [];
 
 const restoreAfterDeletion = ({ name, refuge, id }: Advised): PageRequest => ({
-  ...restoreRequest(name, refuge, `To restore the newest backup, once ${id} is deleted`),
+  ...restoreRequest(name, refuge, `To restore the latest backup, once ${id} is deleted`),
   purpose: 'ReplaceCluster',
   condition: 'once',
 });
 
 const checkFirst = ({ name, published }: Advised): Advice =>
-  advice`If the cache in ${published} still answers, even with an error such as OOM, it has newer data, which a move leaves behind. To check, run: ${gdfCommand('status', name)}`;
+  advice`If the cache in ${published} still responds, even with an error such as OOM, it has newer data that moving the clients would leave behind. To check, run: ${gdfCommand('status', name)}`;
 
-/** The refuge has a cluster of an earlier restore, or the one that clients left. It blocks a new restore. */
+/**
+ * The advice for a restore target that is occupied by a cluster from an earlier restore, or by the cluster that clients
+ * left. That cluster blocks a new restore.
+ */
 const besideCluster = (seen: Advised): Guidance => {
   const { name, cache, published, refuge, id, held, unused, now } = seen;
   const moveThere = (why: string): PageRequest => existingRequest(seen, { region: refuge, id }, why);
@@ -177,16 +181,20 @@ const besideCluster = (seen: Advised): Guidance => {
   const clusterId = idIfNeeded(cache, { region: refuge, id });
   const compare = gdfCommand('restore', name, { region: refuge, existing: true, clusterId, dryRun: true });
   const canRestore = cache.restore[refuge] !== undefined;
-  // It may hold newer data than any backup.
+  // The cluster may contain newer data than any backup.
   if (held?.count.outcome !== 'answered' || unused?.globalReplicationGroupId !== undefined)
     return {
-      facts: ['No restore can begin while it exists.'],
+      facts: ['A restore cannot start while it exists.'],
       requests: [
         counting,
         ...(canRestore
           ? [
               {
-                ...dryRunRequest(name, refuge, 'If it is dead, to see what a restore of the newest backup needs'),
+                ...dryRunRequest(
+                  name,
+                  refuge,
+                  'To see what restoring the latest backup would require, if that cluster is dead',
+                ),
                 condition: 'if' as const,
               },
             ]
@@ -195,20 +203,23 @@ const besideCluster = (seen: Advised): Guidance => {
     };
   const cluster = { region: refuge, id, kind: unused?.kind };
   const deletion = isEmpty(held) ? deletionOf(cluster) : deletionWithSnapshot(cluster, now);
-  // Only a run reads whether the cache is proven.
+  // Only a run can check whether the cache is proven.
   const mayDelete = canRestore && (!traitsOf(cache).needsProof || unused?.backup !== undefined);
-  const rehearsal = { ...dryRunRequest(name, refuge, 'If not, to see what a restore needs'), condition: 'if' as const };
-  const target = held.refusal === undefined ? id : `${id} once it takes writes`;
+  const rehearsal = {
+    ...dryRunRequest(name, refuge, 'Otherwise, to see what a restore would require'),
+    condition: 'if' as const,
+  };
+  const target = held.refusal === undefined ? id : `${id} once it accepts writes`;
   const ways = [
     ...(isEmpty(held) ? [] : [`move the clients to ${target}`]),
     ...(mayDelete ? [`delete ${id} and restore the cache`] : []),
   ];
-  // gdf stops a restore if it reaches a cache that has its data, but it never stops a move.
+  // gdf stops a restore if it can reach a cache that still has its data, but it never stops a cutover.
   const isUnseen = published !== seen.here;
-  const ifUsable = isEmpty(held) ? 'an empty cache is better than none' : 'its data is recent enough, and not damaged';
-  const ifGone = isUnseen ? `, and the cache in ${published} does not answer` : '';
+  const ifUsable = isEmpty(held) ? 'an empty cache is better than none' : 'its data is intact and recent enough';
+  const ifGone = isUnseen ? `, and the cache in ${published} is not responding` : '';
   const accepting = moveThere(
-    `Once that run has stopped, to move them anyway, if you accept the risk it names${ifGone}`,
+    `To move them anyway after that run has stopped, if you accept the risk that it reports${ifGone}`,
   );
   return {
     todo:
@@ -216,8 +227,8 @@ const besideCluster = (seen: Advised): Guidance => {
     facts: [
       ...(isUnseen ? [checkFirst(seen)] : []),
       keysLine(held),
-      advice`Its data may be old, or what a rollback has undone. To see which, run: ${compare}`,
-      canRestore ? notByItself : `To restore the newest backup, ${settingsToAdd(name, cache)}. Then delete ${id}.`,
+      advice`Its data may be stale, or may be the data that a rollback discarded. To find out, run: ${compare}`,
+      canRestore ? notByItself : `To restore the latest backup, ${settingsToAdd(name, cache)}. Then delete ${id}.`,
     ],
     requests: [
       {
@@ -229,6 +240,6 @@ const besideCluster = (seen: Advised): Guidance => {
       { ...accepting, input: { ...accepting.input, accept: true }, condition: 'once' },
       ...(canRestore ? [mayDelete ? restoreAfterDeletion(seen) : rehearsal] : []),
     ],
-    commands: mayDelete ? [{ why: `If you need nothing that ${id} holds, delete it`, command: deletion }] : [],
+    commands: mayDelete ? [{ why: `If you do not need any data in ${id}, delete it`, command: deletion }] : [],
   };
 };

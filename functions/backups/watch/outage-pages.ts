@@ -19,7 +19,7 @@ import { guidanceFor } from './outage-advice.ts';
 import type { CacheOutageSeen, WaysOut } from './outage-seen.ts';
 import { inDoubt } from './plan-problems.ts';
 
-/** A cache without a standby takes no writes. */
+/** The page for a cache without a standby that does not accept writes. */
 export const cacheDownPage = (seen: CacheOutageSeen): Page => {
   const { name, here, availability, outage } = seen;
   const { region: published } = seen.inUse;
@@ -34,7 +34,7 @@ export const cacheDownPage = (seen: CacheOutageSeen): Page => {
     region: here,
     outage,
     about: ['Restore a cache'],
-    // Another Region sees only that ElastiCache does not answer. The caches may serve all the same.
+    // Another Region can detect only that ElastiCache is not responding. The caches may still be serving clients.
     clients: isOwn ? { state: 'unserved', detail } : { state: 'unknown', isLikelyDown: true, detail },
     refusal: availability.refusal,
     ...way,
@@ -50,13 +50,13 @@ export const cacheDownPage = (seen: CacheOutageSeen): Page => {
   };
 };
 
-/** In these steps a restore does not help, or has its backup already. That may not be the newest. */
+/** In these steps, a restore either would not help or already has its backup, which may not be the latest. */
 const withoutNewRestore: readonly CacheStep[] = ['EndRefusal', 'AwaitRun', 'AwaitCluster', 'ResumeRestore'];
 
 const backupLine = ({ name, here, backup, now }: CacheOutageSeen): Advice => {
   const list = gdfCommand('backups', name);
   if (backup?.outcome !== 'answered') return advice`To see how old the last backup is, run: ${list}`;
-  if (!backup.value) return advice`There is no good backup in ${here}. To see all backups, run: ${list}`;
+  if (!backup.value) return advice`There is no good backup in ${here}. To list all backups, run: ${list}`;
   const ageMs = now.getTime() - Date.parse(backup.value.dataFrom);
   const bound = boundAt(backup.value, ageMs);
   const left = bound ? ` A restore would bring back ${boundText(bound)}.` : '';
@@ -70,7 +70,9 @@ const runLines = ({ run }: WaysOut): readonly string[] => (run ? [runLine(run)] 
 
 const shardLines = (availability: CacheAvailability): readonly string[] =>
   availability.hasLivingShard && conditionOf(availability) === 'dead'
-    ? ['Other shards still answer. Clients that move to another cluster lose the recent writes of those shards too.']
+    ? [
+        'Other shards are still responding. Moving clients to another cluster also loses the recent writes to those shards.',
+      ]
     : [];
 
 export const stepOf = (seen: CacheOutageSeen): CacheStep => {
@@ -105,11 +107,11 @@ export const cacheUpPage = (seen: CacheOutageSeen): Page => {
     move: { stage: 'past', to: inUse.region },
     facts: [
       `The parameter points to ${placeOfCluster(inUse)}.`,
-      'A loss of keys has a page of its own: DATA LOST.',
+      'Any key loss is reported in a separate DATA LOST page.',
       ...(unused ? [`${refuge.id} in ${refuge.region} is ${unused.status}, and clients do not use it.`] : []),
       ...runLines(seen),
       ...(unused && run?.region === refuge.region && !run.asked.existing
-        ? ['The restore will not move clients. At its end, it asks you.']
+        ? ['The restore will not move clients. You will be asked to decide when it finishes.']
         : []),
     ],
   };
@@ -120,8 +122,8 @@ const verdictAfterOutage = (seen: CacheOutageSeen): Pick<Page, 'clients' | 'todo
   const { detail, dns, isLoginRefused } = availability;
   if (isLoginRefused)
     return {
-      clients: { state: 'unknown', detail: `the cache answers again, but refuses our functions: ${detail}` },
-      todo: `Check in your application that clients can write. Then correct the login or the permissions of the functions in ${here}.`,
+      clients: { state: 'unknown', detail: `the cache is responding again but rejects the health checks: ${detail}` },
+      todo: `Check in your application that clients can write. Then fix the credentials or permissions that the functions use in ${here}.`,
     };
   if (hasDoubt)
     return {
@@ -135,7 +137,7 @@ const verdictAfterOutage = (seen: CacheOutageSeen): Pick<Page, 'clients' | 'todo
     todo:
       dnsTodo(dns) ??
       (isBlocked
-        ? advice`When it suits you, run ${gdfCommand('ready', name)}: ${refuge} is not ready for the next restore.`
+        ? advice`When convenient, run ${gdfCommand('ready', name)}: ${refuge} is not ready for the next restore.`
         : undefined),
   };
 };

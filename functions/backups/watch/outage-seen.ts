@@ -8,33 +8,36 @@ import type { CacheHere } from '../catalog.ts';
 import type { Counted } from '../restore/compare-clusters.ts';
 import type { CacheAvailability } from './observation.ts';
 
-/** What a page knows of the ways out of an outage. */
+/** The facts that a page has about the options for recovering from an outage. */
 export interface WaysOut {
   readonly used?: CacheOutage['used'];
-  /** The cluster that a restore would create. Default: the first one of the Region that clients do not use. */
+  /**
+   * The restore target: the cluster that a restore would create. Defaults to the first cluster in the Region that
+   * clients do not use.
+   */
   readonly refuge?: Cluster;
-  /** The cluster that has its id, if there is one. */
+  /** The existing cluster with that ID, if any. */
   readonly unused?: ClusterView | undefined;
-  /** What that cluster holds, if it is available. */
+  /** That cluster's key count, if it is available. */
   readonly held?: Counted | undefined;
-  /** The Region of that cluster does not answer. */
+  /** That cluster's Region is not responding. */
   readonly isRefugeSilent?: boolean;
-  /** `refuge` is in the Region of the clients, and the other Region has a free id too. */
+  /** `refuge` is in the clients' Region, and the other Region also has a free ID. */
   readonly isFreeAbroad?: boolean;
-  /** The last good backup in the Region that pages. */
+  /** The last good backup in the Region that sends the page. */
   readonly backup?: CallResult<Manifest | undefined> | undefined;
-  /** What the last check found against a restore. */
+  /** The restore blockers that the last check found. */
   readonly obstacles?: readonly RestoreFinding[] | undefined;
-  /** The restore that runs, or else one that somebody has just stopped. */
+  /** The running restore or, if there is none, one that was just stopped. */
   readonly run?: RestoreExecution | undefined;
   readonly stopped?: RestoreExecution | undefined;
 }
 
 export interface CacheOutageSeen extends CacheHere, WaysOut {
-  /** The cluster to which clients are directed. */
+  /** The cluster that clients are pointed to. */
   readonly inUse: Cluster;
   readonly availability: CacheAvailability;
-  /** Some clients may follow a parameter that is not confirmed. */
+  /** Some clients may be following an unconfirmed parameter. */
   readonly hasDoubt?: boolean;
   readonly outage: string | undefined;
   readonly now: Date;

@@ -13,36 +13,42 @@ import { believedOf, isAbsent, isContradicted, isOriginal } from '../parameter/t
 import type { Unconfirmed } from './cache-pages.ts';
 import type { CacheObservation } from './observation.ts';
 
-/** What becomes of this Region's parameter in one pass. */
+/** The plan for this Region's parameter in one pass. */
 export interface ParameterPlan {
-  /** What the parameter holds after the pass. */
+  /** The parameter's value after the pass. */
   readonly parameter?: PublishedEndpoint | undefined;
-  /** The same, if the pass has confirmed it. */
+  /** The same value, if the pass has confirmed it. */
   readonly confirmed?: PublishedEndpoint | undefined;
-  /** Set if the parameter must be written. `isLeft`: clients leave this Region's cluster, so people are paged. */
+  /**
+   * Set if the parameter must be written. `isLeft` means that clients are leaving this Region's cluster, which is
+   * paged.
+   */
   readonly write?: { readonly parameter: PublishedEndpoint; readonly isLeft: boolean };
-  /** The confirmed value, if the journal lacks it. */
+  /** The confirmed value, if the journal does not have it. */
   readonly note?: PublishedEndpoint;
-  /** The cluster that the journal names, if `note` names another one of this Region. No run has reported that move. */
+  /**
+   * The cluster in the journal, if `note` points to a different cluster in this Region. No run has reported that
+   * cutover.
+   */
   readonly arrivedFrom?: Cluster;
   /** A parameter that is neither confirmed nor repaired. */
   readonly unconfirmed?: Pick<Unconfirmed, 'doubted' | 'believed'>;
-  /** Why this Region, which has lost its parameter, does not publish its own cluster. */
+  /** The reason that this Region, which has lost its parameter, does not publish its own cluster. */
   readonly unpublished?: string;
 }
 
-/** The parameter gets the confirmed value of the highest epoch, or else the value that it has lost. */
+/** Sets the parameter to the confirmed value with the highest epoch or, failing that, to the value that it lost. */
 export const planParameter = (seen: CacheObservation): ParameterPlan => {
   const { here, cache, stored, lost, noted, judged, traced } = seen;
   const { member: cluster, isGuess } = seen.own;
   if (traced?.doubt !== undefined) return { unpublished: traced.doubt };
-  if (isGuess && judged.length === 0) return { unpublished: `they may use ${spareIn(cache, here)}` };
+  if (isGuess && judged.length === 0) return { unpublished: `they may be using ${spareIn(cache, here)}` };
   const own = valueIfAnswered(stored.get(here));
   const confirmed = parameterToPublish(seen);
   const parameter = confirmed ?? lost ?? own;
   const doubted = doubtedOf(judged, { here, confirmed });
   const believed = believedOf(judged)?.parameter;
-  // The page of a move ends the outage, so it needs a Region that answers.
+  // The cutover page ends the outage, so it requires a responsive Region.
   const isLeft =
     (own ?? lost)?.primaryRegion === here &&
     confirmed !== undefined &&
@@ -53,14 +59,16 @@ export const planParameter = (seen: CacheObservation): ParameterPlan => {
     parameter,
     confirmed,
     ...(parameter && differs(own, parameter) && { write: { parameter, isLeft } }),
-    // A note that cannot be read may be the higher one, and stays.
+    // A record that cannot be read may have the higher epoch, so it is left unchanged.
     ...(confirmed && noted.outcome === 'answered' && differs(noted.value, confirmed) && { note: confirmed }),
     ...(confirmed?.primaryRegion === here && arrivalOf(confirmed, seen)),
     ...(doubted && { unconfirmed: { doubted, believed: believed && clusterNamedBy(cache, believed) } }),
   };
 };
 
-/** Whether this Region takes its own cluster for the one in use. The plan then needs the traces of a move. */
+/**
+ * Whether this Region assumes that its own cluster is the active one. The plan then needs any evidence of a cutover.
+ */
 export const claimsOwnCluster = (seen: CacheObservation): boolean =>
   (parameterToPublish(seen) ?? seen.lost)?.primaryRegion === seen.here;
 
@@ -77,8 +85,8 @@ const differs = (old: PublishedEndpoint | undefined, value: PublishedEndpoint): 
   !(old && samePublished(old, value));
 
 /**
- * What this Region should publish: the believed parameter, if it is confirmed. If that names this Region's own
- * cluster, it gets the cluster's current endpoints, under an epoch above every edited one. If nothing is
+ * Returns the value that this Region should publish: the trusted parameter, if it is confirmed. If that points to this
+ * Region's cluster, it gets the cluster's current endpoints and an epoch above every edited one. If nothing is
  * published anywhere, the home Region publishes first. Undefined if nothing may be published.
  */
 const parameterToPublish = (seen: CacheObservation): PublishedEndpoint | undefined => {
@@ -88,20 +96,21 @@ const parameterToPublish = (seen: CacheObservation): PublishedEndpoint | undefin
   const believed = believedOf(judged);
   const own = judged.find(({ region }) => region === here);
   const current = believed ?? own;
-  // The other Region may have restored the cache. So a refuted value is overruled only if it is a copy, or replaced no move.
+  // The other Region may have restored the cache, so a refuted value is overruled only if it is a copy or did not
+  // replace a cutover.
   const isContested = judged
     .filter((each) => each.parameter.primaryRegion !== here && isAbove(each, current?.parameter))
     .some((each) => each.verdict !== 'refuted' || (isOriginal(each) && mayHideMove(each.replaced, current)));
-  // The repair of a wrong value must not become a move of clients.
+  // Repairing a wrong value must not move clients.
   const wasElsewhere = !believed && own !== undefined && (valueIfAnswered(noted)?.primaryRegion ?? here) !== here;
-  // Neither must a gap in the journal or in the configuration.
+  // A gap in the journal or the configuration must not move clients either.
   const mayUseSpare = isGuess || removedSpare !== undefined;
   const isOwn =
     !isContested &&
     !wasElsewhere &&
     !mayUseSpare &&
     (current?.parameter.primaryRegion ?? (judged.length === 0 && cache.home)) === here;
-  // A member of a Global Datastore is published as part of that datastore. Here, only its backups matter.
+  // A Global Datastore member is published as part of its datastore. Only its backups are handled here.
   if (isOwn && member && isUsable(member.status) && member.globalReplicationGroupId === undefined)
     return parameterHere(seen, { id, member, now, floor: traced?.epoch, believed: believed?.parameter });
   return believed?.verdict === 'confirmed' && !(own && isAbove(own, believed.parameter))
@@ -109,7 +118,10 @@ const parameterToPublish = (seen: CacheObservation): PublishedEndpoint | undefin
     : undefined;
 };
 
-/** A parameter that people must know of: a wrong one that stays here, or a higher one that was not copied. */
+/**
+ * Returns a parameter that must be reported: a wrong one that remains in this Region, or a higher one that was not
+ * copied.
+ */
 const doubtedOf = (
   judged: readonly Judged[],
   { here, confirmed }: { readonly here: Region; readonly confirmed: PublishedEndpoint | undefined },

@@ -6,34 +6,34 @@ import { targetOf } from '../../state/published-parameter.ts';
 import type { CacheAvailability, CacheObservation } from './observation.ts';
 import type { ParameterPlan } from './plan-parameter.ts';
 
-/** A pass, once the parameter is written and a test write has gone through it. */
+/** The state of a pass after it has written the parameter and sent a test write through it. */
 export interface CachePass extends CacheObservation, ParameterPlan {
   /** Undefined without a parameter. */
   readonly availability: CacheAvailability | undefined;
 }
 
-/** What the rest of a pass does. */
+/** The plan for the rest of a pass. */
 export interface PassPlan {
-  /** The output of `WatchCaches`. People search the logs for these words. */
+  /** The output of `WatchCaches`. Operators search the logs for these values. */
   readonly outcome: 'served' | 'not-served' | 'unknown' | 'unconfirmed' | 'nothing to publish';
-  /** The cluster in use, if the test write says something about it. */
+  /** The active cluster, if the test write is meaningful for it. */
   readonly checked?: Cluster;
-  /** Set if the DNS record must follow this Region's cluster. `isNews`: people are paged when it has. */
+  /** Set if the DNS record must be pointed to this Region's cluster. `isNews` means that the update is paged. */
   readonly record?: {
     readonly name: string;
     readonly parameter: PublishedEndpoint;
-    /** The host to which it points. */
+    /** The host that it currently points to. */
     readonly from: string | undefined;
     readonly isNews: boolean;
   };
-  /** This Region's parameter names its own cluster, and is not wrong. */
+  /** This Region's parameter points to its own cluster and is not wrong. */
   readonly isInUse: boolean;
-  /** No parameter speaks against that, and the cluster takes writes. */
+  /** No parameter contradicts that, and the cluster accepts writes. */
   readonly isServing: boolean;
 }
 
 export const planPass = ({ here, cache, parameter, confirmed, unconfirmed, availability }: CachePass): PassPlan => {
-  // A write through a wrong parameter says nothing about the cache, and is no reason to restore it.
+  // A write through a wrong parameter says nothing about the cache, and is not a reason to restore it.
   if (!parameter || !availability || unconfirmed?.doubted.region === here)
     return { outcome: parameter ? 'unconfirmed' : 'nothing to publish', isInUse: false, isServing: false };
   const { state } = availability;
@@ -53,20 +53,20 @@ const planRecord = (
   { name: resolved, state }: CacheAvailability,
 ): Pick<PassPlan, 'record'> => {
   if (!resolved || resolved.outcome === 'unknown' || resolved.cname === targetOf(parameter)) return {};
-  // The first deployment creates the record, and nobody waits for that.
+  // The first deployment creates the DNS record, which does not need a page.
   const isFirst = resolved.cname === undefined && parameter.epoch.counter === 1;
   return { record: { name: resolved.name, parameter, from: resolved.cname, isNews: !isFirst && state === 'served' } };
 };
 
-/** What became of the change of the DNS record. `hasFollowed`: a page has said so. */
+/** The result of the DNS record update. `hasFollowed` means that it was paged. */
 export interface FollowedRecord {
   readonly hasFollowed?: true;
   readonly failure?: unknown;
-  /** Why the other Region seems to have taken the clients, although its parameter cannot be read. */
+  /** The evidence that the other Region has taken over the clients, although its parameter cannot be read. */
   readonly replaced?: string;
 }
 
-/** The name was resolved before the record was changed. */
+/** Adjusts the availability, because the name was resolved before the DNS record was changed. */
 export const afterRecord = (availability: CacheAvailability, { hasFollowed }: FollowedRecord): CacheAvailability => ({
   ...availability,
   dns:

@@ -14,44 +14,45 @@ import { refugeOf } from '../checks/refuge.ts';
 import { doubtOf } from '../parameter/trust.ts';
 import type { CachePass, FollowedRecord, PassPlan } from './plan-pass.ts';
 
-/** All that a pass has found, planned and done. */
+/** Everything that a pass has found, planned and done. */
 export interface EndedPass extends CachePass, Pick<PassPlan, 'isInUse' | 'isServing'> {
   readonly followed: FollowedRecord;
 }
 
-/** The other Region repairs what it can within this time, and a call that failed is repeated. */
+/** Within this time, the other Region repairs what it can and a failed call is retried. */
 const repairMs = 3 * minuteMs;
 
-/** What a pass has found, besides an outage. */
+/** Lists the problems that a pass has found, apart from an outage. */
 export const problemsIn = (pass: EndedPass): readonly Problem[] => {
   const { here, cache, unconfirmed, unpublished, followed, published, availability, isInUse, isServing } = pass;
   const found: Problem[] = [];
   const removed = removedSpareOf(pass);
   const doubted = unconfirmed ? doubtOf(unconfirmed.doubted) : (unpublished ?? followed.replaced);
-  const doubt = removed === undefined ? doubted : `clients use ${removed}, which the configuration no longer has`;
+  const doubt = removed === undefined ? doubted : `clients use ${removed}, which is no longer in the configuration`;
   if (doubt) found.push({ reason: 'Unconfirmed', detail: doubt, afterMs: repairMs });
   if (followed.failure !== undefined)
     found.push({ reason: 'RecordNotChanged', detail: describeError(followed.failure), afterMs: transientMs });
   if (isInUse && availability?.isLoginRefused) {
     const todo =
-      'Correct the secret, or the commands that its user may run. Until then no outage of this cache may be seen.';
+      'Fix the secret or the command permissions of its user. Until then, an outage of this cache may go undetected.';
     found.push({ reason: 'PrimaryOutOfReach', detail: availability.detail, todo, afterMs: transientMs });
   }
-  // A Region that could restore the cache is away, and cannot say so itself.
+  // A Region that could restore the cache is unreachable and cannot report that itself.
   const of = refugeOf(cache, here);
   if (isServing && cache.restore[of] && published.get(of)?.outcome === 'dark') {
-    const detail = `Parameter Store in ${of} does not answer ${here}, and a restore there needs it`;
-    const todo = `Check the AWS Health Dashboard for ${of}. Until it is back, no backup can be restored there.`;
+    const detail = `Parameter Store in ${of} is not responding to ${here}, and a restore in that Region depends on it`;
+    const todo = `Check the AWS Health Dashboard for ${of}. Until it recovers, no backup can be restored there.`;
     found.push({ reason: 'StandbyAway', of, detail, todo });
   }
   return found;
 };
 
-/** The edits that a pass has found in this Region's parameters, whether or not it could repair them. */
+/** Returns the edits that a pass found in this Region's parameters, whether or not it could repair them. */
 export const editsIn = ({ here, name, stored, judged, noted, copies }: EndedPass): Edits => {
   const isRefuted = judged.some(({ region, verdict }) => region === here && verdict === 'refuted');
   const last = valueIfAnswered(noted);
-  // The endpoints of the last confirmed value were real. They may have changed since, or their cluster may be deleted.
+  // The last confirmed value's endpoints were real, although they may have changed since or their cluster may have been
+  // deleted.
   const wasConfirmed = (own: PublishedEndpoint): boolean =>
     last !== undefined && isReported(own, [{ ...last, region: last.primaryRegion }]);
   const isWrong = (own: PublishedEndpoint): boolean =>
@@ -59,11 +60,14 @@ export const editsIn = ({ here, name, stored, judged, noted, copies }: EndedPass
   return { endpoint: endpointEdit(name, stored.get(here), isWrong), plain: copies.edit };
 };
 
-/** The spare that the configuration has lost, until a parameter is confirmed again. */
+/** Returns the spare that was removed from the configuration, until a parameter is confirmed again. */
 export const removedSpareOf = ({ removedSpare, confirmed }: EndedPass): string | undefined =>
   confirmed ? undefined : removedSpare;
 
-/** Whether some clients may follow another parameter. One that was paged as wrong, and cannot be read, may still be. */
+/**
+ * Whether some clients may be following a different parameter. A parameter that was paged as wrong and is now
+ * unreadable may still be wrong.
+ */
 export const isDoubted = (
   { unconfirmed, followed, published, isServing }: EndedPass,
   memory?: ReconcileMemory,
@@ -76,7 +80,7 @@ export const isDoubted = (
   );
 };
 
-/** A test write that passed says nothing of those clients. */
+/** A successful test write says nothing about clients that follow an unconfirmed parameter. */
 export const inDoubt = ({ detail }: Availability): Availability => ({
   state: 'unknown',
   detail: `${detail}, but a parameter is not confirmed`,

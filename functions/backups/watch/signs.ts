@@ -8,13 +8,16 @@ import { isAbsent } from '../parameter/trust.ts';
 
 interface CacheReadings {
   readonly here: Region;
-  /** The Region of the published cluster. */
+  /** The published cluster's Region. */
   readonly there: Region;
   readonly write: TestWrite | undefined;
   readonly member: CallResult<MemberView>;
 }
 
-/** The signs of a cache without a standby: a test write, and what ElastiCache says of its cluster. Pure. */
+/**
+ * Returns the health signals for a cache without a standby: a test write and ElastiCache's description of its cluster.
+ * Pure.
+ */
 export const signsOfCache = (seen: CacheReadings): Signs => {
   const { here, there, write, member } = seen;
   const api = member.outcome === 'dark' && there !== here ? 'darkHere' : undefined;
@@ -22,17 +25,19 @@ export const signsOfCache = (seen: CacheReadings): Signs => {
 };
 
 const failureOf = ({ here, there, write, member }: CacheReadings): Write | undefined => {
-  // Only this refusal proves that there is no cluster. A Region that throttles or denies the call may serve clients.
-  if (isAbsent(member)) return { outcome: 'refused', detail: `ElastiCache in ${there} has no such cluster` };
+  // Only this error proves that the cluster does not exist. A Region that throttles or denies the call may still be
+  // serving clients.
+  if (isAbsent(member))
+    return { outcome: 'refused', detail: `ElastiCache in ${there} reports that the cluster does not exist` };
   if (!write) return undefined;
   const why = whyFailed(write);
-  // The silence of the API says more than the silence of a function.
+  // An unresponsive API is stronger evidence than an unresponsive function.
   if (write.reach === 'unknown')
     return member.outcome === 'dark' && there !== here ? undefined : { outcome: 'inconclusive', detail: why };
   const detail = `a write ${write.delegatedTo ? `in ${there} itself` : `to ${there}`} failed: ${why}`;
-  // Our login was refused, or our function was too slow. Neither says what clients can do.
+  // The orchestrator's credentials were rejected, or its function was too slow. Neither shows what clients can do.
   if (write.refusal !== undefined || write.cutShort === 'working') return { outcome: 'inconclusive', detail };
-  // The cache's own Region pages an outage on this evidence, so its answer counts here too.
+  // The cache's own Region pages an outage on this evidence, so its response counts in this Region too.
   if (there === here || write.delegatedTo) return { outcome: 'refused', detail };
   return { outcome: isCutOff(write) ? 'cutOff' : 'inconclusive', detail };
 };
