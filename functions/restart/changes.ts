@@ -5,20 +5,24 @@ import type { Host, Restart, RestartNote, ServiceNote } from '../contract/restar
 import { targetOf } from '../state/published-parameter.ts';
 
 /**
- * When a service is due for a restart. Invariant: only `withHosts` makes a restart due, and only if another host was
- * published since the noted one. The first sight of a host is no change. Epochs and versions play no part.
+ * Decides when a service is due for a restart. Invariant: only `withHosts` makes a restart due, and only if a different
+ * host was published since the recorded one. Seeing a host for the first time is not a change. Epochs and versions are
+ * irrelevant.
  */
 
-/** How long a service with several caches waits for the others. Their moves are promised one restart within 30 s. */
+/**
+ * How long a service with several caches waits for the others to move. Cutovers within 30 s are guaranteed to share one
+ * restart.
+ */
 export const gatherMs = 32_000;
 
-/** With the last one, enough for a failover, its failback and a game day. */
+/** Together with the latest restart, enough for a failover, its failback and a game day. */
 const maxEarlier = 3;
 
-/** What a task must have to reach the cache. */
+/** The address that a task needs to reach the cache. */
 export const addressOf = (parameter: PublishedEndpoint): string => `${targetOf(parameter)}:${parameter.port}`;
 
-/** What `Restart` was deployed with. */
+/** The settings that `Restart` was deployed with. */
 export interface Listing {
   readonly installation: string;
   readonly services: readonly ListedService[];
@@ -29,8 +33,8 @@ export const cachesOf = (services: readonly ListedService[]): readonly string[] 
 ];
 
 /**
- * The stored note, without what is no longer listed. A host that nobody watched for a while must be seen for the first
- * time again. The notifier's memory stays, because its incidents are still open.
+ * Returns the stored record without the entries that are no longer listed. A host that was not monitored for a while is
+ * treated as new again. The notifier's state is kept, because its incidents are still open.
  */
 export const noteFor = (stored: RestartNote | undefined, { installation, services }: Listing): RestartNote => {
   const standing = stored?.standing ?? {};
@@ -45,7 +49,10 @@ export const noteFor = (stored: RestartNote | undefined, { installation, service
 };
 
 export interface SeenHost extends Host {
-  /** Set if the address is the noted one, but the plain parameter had another published host until this time. */
+  /**
+   * Set if the address matches the recorded one, but the plain parameter had a different published host until this
+   * time.
+   */
   readonly awayUntil?: string | undefined;
 }
 
@@ -56,13 +63,13 @@ interface Sighting {
   readonly now: Date;
 }
 
-/** The note after hosts were read. */
+/** Updates the record with the hosts that were read. */
 export const withHosts = (note: RestartNote, { services, hosts, now }: Sighting): RestartNote => {
-  // A reading may be older than the note: Parameter Store may lag, and passes overlap.
+  // A reading may be older than the record, because Parameter Store can lag and passes overlap.
   const news = Object.entries(hosts).flatMap(([cache, { awayUntil, ...seen }]) => {
     const known = hostIn(note, cache);
     if (known && seen.publishedAt <= known.publishedAt && !isNoted(seen, known)) return [];
-    // Another pass may have noted the way back already, from an earlier publication of the same host.
+    // Another pass may already have recorded the change back, from an earlier publication of the same host.
     const isChange = known && (known.address !== seen.address || (awayUntil ?? '') > known.changedAt);
     return { cache, isChange, host: known && !isChange ? { ...seen, changedAt: known.changedAt } : seen };
   });
@@ -83,15 +90,15 @@ export const withHosts = (note: RestartNote, { services, hosts, now }: Sighting)
   };
 };
 
-/** Whether a reading is of the noted publication. */
+/** Whether a reading matches the recorded publication. */
 export const isNoted = ({ publishedAt, address }: Pick<Host, 'publishedAt' | 'address'>, known: Host): boolean =>
   publishedAt === known.publishedAt && address === known.address;
 
-/** A cache may be called `constructor`. */
+/** Checks for an own property, because a cache could be named `constructor`. */
 export const hostIn = ({ hosts }: Pick<RestartNote, 'hosts'>, cache: string): Host | undefined =>
   Object.hasOwn(hosts, cache) ? hosts[cache] : undefined;
 
-/** Whether a restart still waits for the changes of further caches. */
+/** Whether a restart is still waiting for other caches to change. */
 export const isGathering = (restart: Restart | undefined, now: Date): boolean =>
   restart?.state === 'due' && Date.parse(restart.at) > now.getTime();
 

@@ -2,11 +2,11 @@ import type { ServiceNote } from '../contract/restarts.ts';
 import type { ServiceView } from '../restart-ports.ts';
 
 /**
- * A rollback revives an old deployment with its id and its old tasks, and may give it a new date. So a deployment keeps
- * the date with which it was first seen.
+ * A rollback revives an old deployment with its ID and old tasks, and may give it a new date. A deployment therefore
+ * keeps the date that it had when it was first seen.
  */
 
-/** The service, with the dates that were noted for its deployments. */
+/** Returns the service with the recorded dates for its deployments. */
 export const withFirstDates = (view: ServiceView, noted: ServiceNote | undefined): ServiceView => ({
   ...view,
   deployments: view.deployments.map((each) => ({
@@ -15,7 +15,10 @@ export const withFirstDates = (view: ServiceView, noted: ServiceNote | undefined
   })),
 });
 
-/** The note, with the deployments that ECS shows now. One that it no longer shows has no tasks left. */
+/**
+ * Updates the record with the deployments that ECS currently reports. A deployment that is no longer reported has no
+ * tasks left.
+ */
 export const withDeployments = (noted: ServiceNote | undefined, view: ServiceView | undefined): ServiceNote => {
   if (!view) return { ...noted };
   const dates = withFirstDates(view, noted).deployments.map(({ id, createdAt }) => [id, createdAt.toISOString()]);

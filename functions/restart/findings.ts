@@ -20,22 +20,22 @@ import {
 } from './task-definition.ts';
 
 /**
- * What would keep a restart from bringing the new host to a service. Each detail has its remedy. `RestartWouldFail`
- * wakes people and blocks game days, so it is only for what cannot work.
+ * Finds problems that would prevent a restart from giving a service the new host. Each detail includes its remedy.
+ * `RestartWouldFail` opens an incident and blocks game days, so it is reserved for setups that cannot work.
  */
 
-/** What ECS said about a service, and what its Region publishes. */
+/** What ECS reported about a service, and what its Region publishes. */
 export interface Inspection {
   readonly service: ListedService;
   readonly region: Region;
   readonly read: CallResult<ServiceView | undefined>;
-  /** Undefined if ECS names no task definition. */
+  /** Undefined if ECS does not report a task definition. */
   readonly definition: CallResult<Definition> | undefined;
-  /** One for each datastore and cache that lists the service. */
+  /** One entry for each datastore and cache that lists the service. */
   readonly publications: readonly Publication[];
 }
 
-/** The most serious comes first. */
+/** Lists a service's findings, most severe first. */
 export const findingsOf = ({ service, region, read, definition, publications }: Inspection): readonly Finding[] => {
   const as = (reason: Finding['reason']) => (text: string) => ({ reason, detail: `${serviceName(service)} ${text}` });
   const [fails, risks] = [as('RestartWouldFail'), as('RestartRisky')];
@@ -46,12 +46,14 @@ export const findingsOf = ({ service, region, read, definition, publications }: 
   if (!read.value) return [fails(`does not exist in ${region}: create the service, or correct ecsServices`)];
   const view = read.value;
   if (view.controller !== 'ECS')
-    return [fails(`has the deployment controller ${view.controller}, so ECS refuses a restart: change it to ECS`)];
+    return [
+      fails(`uses the ${view.controller} deployment controller, so ECS would reject a restart: change it to ECS`),
+    ];
   const blocked = [...stalls(view), ...failingRollout(view)].map(fails);
   if (definition?.outcome !== 'answered')
     return [
       ...blocked,
-      unchecked(definition ?? { detail: 'ECS names no task definition' }),
+      unchecked(definition ?? { detail: 'ECS does not report a task definition' }),
       ...delays(view).map(risks),
     ];
   const found = (check: Check): readonly string[] => publications.flatMap((each) => check(definition.value, each));
@@ -73,33 +75,37 @@ const unreadHost: Check = (definition, publication) => {
   const members = publishedMembers(publication).filter((member) => member !== 'reader' && member !== 'address');
   const choice = parametersOf(cache, members).join(' or ');
   return [
-    `does not read the host of ${cache} in ${definition.region}: add ${choice} to the secrets of its task definition`,
+    `does not read the host of ${cache} in ${definition.region}: add ${choice} to the secrets in its task definition`,
   ];
 };
 
-/** It may be meant, such as the replica of this Region beside the parameter. */
+/** A hard-coded host may be intentional, such as this Region's replica in addition to the parameter. */
 const fixedHosts: Check = (definition, publication) =>
   [...new Set(fixedHostsOf(definition, publication).map(placeOfFixed))].map(
     (place) =>
-      `has a fixed host of ${publication.cache} in ${place}, which no restart changes: read it from a parameter`,
+      `has a hard-coded host for ${publication.cache} in ${place}, which a restart will not change: read it from a parameter`,
   );
 
 const unpublishedHosts: Check = (definition, publication) => {
   const { cache } = publication;
   return [
     ...readButUnpublished(definition, { publication, members: hostMembers }).map(
-      (name) => `reads ${name}, which ${cache} does not publish: remove it, or tasks get an old host or do not start`,
+      (name) =>
+        `reads ${name}, which ${cache} does not publish: remove it, or tasks will get an old host or fail to start`,
     ),
-    // Without another host, `unreadHost` reports them.
+    // If the service reads no other host, `checkHostRead` reports these instead.
     ...(readsHost(definition, publication) ? unwrittenAddresses(definition, publication) : []),
   ];
 };
 
-/** Every cache publishes `url` and `address`. The note does not say whether one is missing or is the user's SecureString. */
+/**
+ * Every cache publishes `url` and `address`. The record does not show whether one is missing or is the user's own
+ * SecureString.
+ */
 const unwrittenAddresses: Check = (definition, publication) =>
   readButUnpublished(definition, { publication, members: addressMembers }).map(
     (name) =>
-      `reads ${name}, which ${definition.region} has not written yet, so tasks do not start or do not follow a move: if that lasts, check whether automation is off, or a SecureString has that name`,
+      `reads ${name}, which ${definition.region} has not written yet, so tasks will fail to start or miss a new endpoint: if this persists, check whether automation is off or a SecureString has that name`,
   );
 
 const readButUnpublished = (
@@ -117,7 +123,7 @@ const unreadLogin: Check = (definition, { cache, hasIamLogin }) => {
 };
 
 /**
- * ECS rounds the minimum up and the maximum down. With no room on either side, it replaces no task.
+ * ECS rounds the minimum up and the maximum down. With no room on either side, it cannot replace any task.
  * https://docs.aws.amazon.com/AmazonECS/latest/APIReference/API_DeploymentConfiguration.html
  */
 const stalls = (view: ServiceView): readonly string[] => {
@@ -129,23 +135,32 @@ const stalls = (view: ServiceView): readonly string[] => {
   ];
 };
 
-/** A restart starts the same tasks. The text has no count, so that the note is not written each minute. */
+/**
+ * A restart would start the same failing tasks. The text omits the count, so that the record is not rewritten every
+ * minute.
+ */
 const failingRollout = (view: ServiceView): readonly string[] =>
   view.desired > 0 && whyFailing(view) !== undefined
-    ? ['cannot start the tasks of its newest deployment: see why they stop, or deploy the last release that worked']
+    ? [
+        'cannot start the tasks in its latest deployment: check why they are stopping, or deploy the last working release',
+      ]
     : [];
 
-/** A forced deployment pulls the tag again. No other moving tag can be told from a fixed one. */
+/**
+ * A forced deployment pulls the tag again. Apart from `latest`, a mutable tag cannot be distinguished from a fixed one.
+ */
 const movingTags = (containers: readonly ContainerView[]): readonly string[] =>
   containers
     .filter(({ image }) => !image.includes('@') && (/:([^:/]+)$/.exec(image)?.[1] ?? 'latest') === 'latest')
-    .map(({ name, image }) => `would ship the newest ${image} in its container ${name}: use a fixed tag or a digest`);
+    .map(({ name, image }) => `would pull the latest ${image} for its container ${name}: use a fixed tag or a digest`);
 
 const delays = ({ strategy, hasPauseHook, isDaemon, rollbackAlarms }: ServiceView): readonly string[] => [
-  ...(hasPauseHook ? ['has a lifecycle hook of the type PAUSE: a restart waits until somebody continues it'] : []),
-  ...(strategy === 'ROLLING' ? [] : [`has the strategy ${strategy}: old tasks stay until all its waits are over`]),
+  ...(hasPauseHook ? ['has a PAUSE lifecycle hook: a restart will wait until someone continues it'] : []),
+  ...(strategy === 'ROLLING'
+    ? []
+    : [`uses the ${strategy} strategy: old tasks keep running until all its wait periods have ended`]),
   ...(isDaemon ? ['is a daemon: ECS stops each task before it starts the new one'] : []),
   ...(rollbackAlarms.length > 0
-    ? [`is rolled back by the alarms ${rollbackAlarms.join(', ')}: an outage of the cache may fire them`]
+    ? [`is rolled back by the alarms ${rollbackAlarms.join(', ')}: a cache outage may trigger them`]
     : []),
 ];

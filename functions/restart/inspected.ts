@@ -5,15 +5,15 @@ import { findingsOf, type Inspection } from './findings.ts';
 import { isIdle, judged } from './rollout.ts';
 import { fixedHostsOf, getsHost, placeOfFixed } from './task-definition.ts';
 
-/** What the pass of each minute notes about a service. */
+/** Updates a service's record in the scheduled pass that runs every minute. */
 
-/** The last restart of a service, by what ECS shows now. */
+/** Updates a service's last restart based on what ECS currently reports. */
 export const restartAfter = (
   noted: ServiceNote & { readonly restart: Restart },
   { read, definition: result, publications, now }: Inspection & { readonly now: Date },
 ): Restart => {
   const { restart, earlier = [] } = noted;
-  // A service with several caches must not lose the host of one that moved before the last restart.
+  // A service with several caches must not lose the host of a cache that moved before the last restart.
   const moved = [...earlier, restart].flatMap(({ caches }) => caches);
   const definition = valueIfAnswered(result);
   const unread =
@@ -27,7 +27,7 @@ export const restartAfter = (
   });
 };
 
-/** The rest of its note. What could not be read stays as it was. */
+/** Updates the rest of the service's record. Anything that could not be read is left unchanged. */
 export const inspected = (noted: ServiceNote | undefined, inspection: Inspection): ServiceNote => {
   const { read, definition: result, publications } = inspection;
   const view = valueIfAnswered(read);
@@ -36,7 +36,7 @@ export const inspected = (noted: ServiceNote | undefined, inspection: Inspection
   const [found] = definition
     ? publications.flatMap((each) => fixedHostsOf(definition, each).filter(({ isInUse }) => !isInUse))
     : [];
-  const otherHost = definition ? found && `${placeOfFixed(found)} has the fixed host ${found.host}` : known;
+  const otherHost = definition ? found && `${placeOfFixed(found)} has the hard-coded host ${found.host}` : known;
   return {
     ...rest,
     findings: [...findingsOf(inspection)],

@@ -12,7 +12,7 @@ import { ended } from '../shared/sentence.ts';
 import { hostIn } from './changes.ts';
 import { lineOf, stateOfService } from './service-state.ts';
 
-/** What people are told about the services of one datastore or cache in one Region. */
+/** The pages about the ECS services of one datastore or cache in one Region. */
 
 export interface Subject {
   readonly cache: string;
@@ -20,7 +20,7 @@ export interface Subject {
   /** The services that list this cache. */
   readonly services: readonly ListedService[];
   readonly note: RestartNote;
-  /** The Region of the published cluster, if the configuration names no path to it. */
+  /** The published cluster's Region, if the configuration does not declare a network path to it. */
   readonly noPathTo?: Region | undefined;
 }
 
@@ -28,7 +28,9 @@ export interface ServiceProblem extends Problem {
   readonly service: ListedService;
 }
 
-/** The problems that are paged under this cache. A service with several caches is paged under one of them. */
+/**
+ * Lists the problems that are paged under this cache. A service with several caches is paged under only one of them.
+ */
 export const problemsOf = ({ cache, services, note }: Subject): readonly ServiceProblem[] =>
   services.flatMap((service) => {
     const { restart, findings = [] } = { ...note.services[serviceName(service)] };
@@ -37,14 +39,14 @@ export const problemsOf = ({ cache, services, note }: Subject): readonly Service
     const reasons = service.caches[0] === cache ? new Set(findings.map(({ reason }) => reason)) : [];
     const found = [...reasons].filter(isProblemName).map((reason): ServiceProblem => {
       const detail = findings.flatMap((each) => (each.reason === reason ? ended(each.detail) : [])).join(' ');
-      // The page of a stuck restart comes first, and has the same cause.
+      // The page for a stuck restart comes first and has the same cause.
       const isMuted = restart?.stuck !== undefined;
       return { reason, of: serviceName(service), service, detail, isMuted };
     });
     return [...stuck, ...found];
   });
 
-/** That deployment is the restart, so the page offers no other one. */
+/** That deployment also restarts the service, so the page does not suggest a separate restart. */
 const readParameter = 'Deploy a task definition that reads the host from its parameter.';
 
 const stuckProblem = (service: ListedService, { stuck, changedAt }: Restart): readonly ServiceProblem[] => {
@@ -53,20 +55,20 @@ const stuckProblem = (service: ListedService, { stuck, changedAt }: Restart): re
   return [
     {
       reason: 'RestartStuck',
-      // Each restart has an incident of its own, so that an acknowledged one does not swallow the next.
+      // Each restart has its own incident, so that an acknowledged one cannot suppress the next.
       of: `${serviceName(service)}, ${changedAt}`,
       service,
       detail: ended(`${stuck.reason}: ${stuck.detail}`),
       ...(stuck.reason === 'HostNotRead' && { todo: readParameter, commands: [] }),
       facts: [
-        isUncalled ? 'The call is tried again every minute.' : 'No further deployment is forced for this change.',
+        isUncalled ? 'The ECS call is retried every minute.' : 'No further deployment will be forced for this change.',
       ],
       ...(isUncalled && { afterMs: transientMs }),
     },
   ];
 };
 
-/** Whether no service of the cache is restarting or stuck. */
+/** Whether none of the cache's services is restarting or stuck. */
 export const isSettled = ({ services, note }: Subject): boolean =>
   services.every((service) => (note.services[serviceName(service)]?.restart?.state ?? 'follows') === 'follows');
 
@@ -84,8 +86,8 @@ export const problemPage = (subject: Subject, problem: ServiceProblem): Page => 
     clients: { state: 'unchecked' },
     move: isStuck ? moveOf(subject) : undefined,
     summary: isStuck
-      ? `The ECS service ${name} in ${region} does not follow ${cache}: its tasks may still use the old host.`
-      : `This page reports no outage. The problem with the ECS service ${name}: ${rowOf(problem).summary}.`,
+      ? `The ECS service ${name} in ${region} has not picked up the new endpoint for ${cache}. Its tasks may still be using the old host.`
+      : `This is not an outage. Problem with the ECS service ${name}: ${rowOf(problem).summary}.`,
     todo,
     facts: isStuck
       ? [
@@ -102,7 +104,10 @@ export const problemPage = (subject: Subject, problem: ServiceProblem): Page => 
   };
 };
 
-/** All rollouts have ended. `stuck` has the names of the problems that end with them, and `open` those that go on. */
+/**
+ * The page that is sent when all rollouts have finished. `stuck` lists the problems that this resolves, and `open`
+ * lists the ones that remain.
+ */
 export const followPage = (subject: Subject, stuck: readonly string[], open: readonly string[]): Page => ({
   kind: 'over',
   datastore: subject.cache,
@@ -122,23 +127,25 @@ export const followPage = (subject: Subject, stuck: readonly string[], open: rea
 const followNews = (subject: Subject): Pick<Page, 'headline' | 'summary' | 'todo'> => {
   const { cache, region, services, note, noPathTo } = subject;
   const all = services.map((service) => ({ ...note.services[serviceName(service)] }));
-  const these = `The listed ECS services of ${cache} in ${region}`;
-  const others = 'Each Region reports its own services.';
+  const these = `The listed ECS services for ${cache} in ${region}`;
+  const others = 'Each Region reports on its own services.';
   if (all.every(({ isIdle }) => isIdle))
     return {
-      headline: 'its ECS services have no tasks',
-      summary: `${these} have no tasks.`,
-      todo: stating('NoTasks', `Scale them up if this Region is to serve. ${others}`),
+      headline: 'ECS services have no tasks',
+      summary: `${these} have no running tasks.`,
+      todo: stating('NoTasks', `Scale them up if this Region needs to serve traffic. ${others}`),
     };
-  const but = all.some(({ otherHost }) => otherHost) ? ' A task definition also has a fixed host: see below.' : '';
+  const but = all.some(({ otherHost }) => otherHost)
+    ? ' A task definition also has a hard-coded host (see below).'
+    : '';
   return {
     headline: `its ECS services follow${noPathTo === undefined ? '' : ', but may lack a path'}`,
-    summary: `${these} follow: no old task is left.${but}`,
+    summary: `${these} have picked up the new endpoint, and no old tasks remain.${but}`,
     todo: `Check that your application can write. ${others}`,
   };
 };
 
-/** Problems have ended without a restart: a service was corrected, or is no longer listed. */
+/** The page for problems that were resolved without a restart, because a service was fixed or is no longer listed. */
 export const overPage = ({ cache, region }: Subject, names: readonly string[], remaining: readonly string[]): Page => ({
   ...problemsOverPage({
     datastore: cache,
@@ -146,8 +153,8 @@ export const overPage = ({ cache, region }: Subject, names: readonly string[], r
     clients: { state: 'unchecked' },
     about: [sectionOf(names.join(' '))],
   })(names, remaining),
-  // The names of services would not fit into the subject.
-  headline: `${[...new Set(names.map(withoutRegion))].join(', ')} is over`,
+  // The service names would not fit in the subject.
+  headline: `${[...new Set(names.map(withoutRegion))].join(', ')} resolved`,
 });
 
 const troubleOf = (name: string): Trouble => `DIFFERENCE/${name}`;
@@ -168,14 +175,14 @@ const repairCommands = ({ cluster, service }: ListedService, { cache, region }: 
   const where = `--region ${region} --cluster ${cluster}`;
   return [
     {
-      why: 'To read the newest events of the service',
+      why: 'To view the latest service events',
       command: aws(`ecs describe-services ${where} --services ${service} --query 'services[].events[:10]'`),
     },
     {
-      why: 'To restart the service, once the cause is removed',
+      why: 'To restart the service, once the cause is fixed',
       condition: 'once',
       command: aws(`ecs update-service ${where} --service ${service} --force-new-deployment`),
     },
-    { why: 'To see the services of all Regions', command: gdf(`status ${cache}`) },
+    { why: 'To check the services in all Regions', command: gdf(`status ${cache}`) },
   ];
 };

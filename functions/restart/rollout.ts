@@ -4,29 +4,30 @@ import type { DeploymentView, ServiceView } from '../restart-ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
 
-/** What became of a rollout. Nothing here leads to another call of ECS. */
+/** Tracks the outcome of a rollout. Nothing in this file causes another ECS call. */
 
-/** Public reports of healthy rollouts go up to 11 minutes: https://github.com/pulumi/pulumi-awsx/issues/354 */
+/** Healthy rollouts have been reported to take up to 11 minutes: https://github.com/pulumi/pulumi-awsx/issues/354 */
 export const stallMs = 15 * minuteMs;
-/** Until then, a read without the new deployment may only lag. */
+/** Within this time, a read that lacks the new deployment may simply be stale. */
 const lagMs = 2 * minuteMs;
-/** The lowest threshold of the circuit breaker. Without the breaker, ECS starts failing tasks for ever. */
+/** The circuit breaker's lowest threshold. Without the circuit breaker, ECS keeps starting failing tasks forever. */
 const maxFailures = 3;
 
 /**
- * Whether all tasks of a deployment have started since the change. For our own deployment, two clocks may differ a little.
- * Once a service has followed, no task from before is left, and only the task definition of the primary one is known.
+ * Whether all of a deployment's tasks started after the change. For the orchestrator's own deployment, allows for
+ * slight clock skew. Once a service has picked up the new endpoint, no older task remains, and only the primary
+ * deployment's task definition is known.
  */
 export const isFresh = (each: DeploymentView, { deployment, changedAt, followedAt }: Restart): boolean =>
   followedAt === undefined
     ? each.createdAt.getTime() >= Date.parse(changedAt) - (each.id === deployment ? minuteMs : 0)
     : each.isPrimary;
 
-/** A task that drains may be in no count, but its deployment is still listed. */
+/** A draining task may not appear in any count, but its deployment is still listed. */
 export const isIdle = ({ desired, tasks, deployments }: ServiceView): boolean =>
   desired === 0 && tasks === 0 && deployments.length <= 1;
 
-/** Why the deployment towards which ECS works cannot start its tasks. */
+/** Returns the reason that the primary deployment cannot start its tasks. */
 export const whyFailing = ({ deployments, desired }: ServiceView): string | undefined => {
   const primary = deployments.find(({ isPrimary }) => isPrimary);
   if (primary?.rollout === 'FAILED') return withReason('the deployment has failed', primary);
@@ -37,14 +38,16 @@ export const whyFailing = ({ deployments, desired }: ServiceView): string | unde
 
 interface Look {
   readonly read: CallResult<ServiceView | undefined>;
-  /** The caches that have moved, and whose host a new task does not get. Undefined if the task definition was not read. */
+  /**
+   * The caches that have moved but whose host a new task would not get. Undefined if the task definition was not read.
+   */
   readonly unread: readonly string[] | undefined;
   readonly now: Date;
 }
 
 /**
- * A restart, by what ECS shows now. A stuck one stays `rolling`, because people or ECS may still finish it. One that has
- * ended is `rolling` again if a later task definition loses the host.
+ * Updates a restart based on what ECS currently reports. A stuck restart stays `rolling`, because an operator or ECS
+ * may still finish it. A finished restart returns to `rolling` if a later task definition drops the host.
  */
 export const judged = (restart: Restart, look: Look): Restart => {
   if (restart.state === 'rolling') return progressed(withClockOfRepair(restart, look), look);
@@ -56,8 +59,8 @@ export const judged = (restart: Restart, look: Look): Restart => {
 };
 
 /**
- * A deployment that people start for a stuck restart gets the full time. Before that, none extends it: a busy pipeline
- * must not put off the page while old tasks run.
+ * A deployment that an operator starts for a stuck restart gets the full timeout. Earlier deployments do not extend it,
+ * because a busy pipeline must not delay the page while old tasks are running.
  */
 const withClockOfRepair = (restart: Restart, { read }: Look): Restart => {
   const createdAt = valueIfAnswered(read)?.deployments.find(({ isPrimary }) => isPrimary)?.createdAt;
@@ -74,7 +77,7 @@ const progressed = (restart: Restart, { read, unread, now }: Look): Restart => {
   };
   if (read.outcome !== 'answered') return going(`ECS cannot be read: ${read.detail}`, known);
   const view = read.value;
-  if (!view) return { ...rest, stuck: { reason: 'Missing', detail: 'the service does not exist any more' } };
+  if (!view) return { ...rest, stuck: { reason: 'Missing', detail: 'the service no longer exists' } };
   if (isIdle(view) || (hasEnded(view, restart) && unread?.length === 0)) {
     const { followedAt, ...ended } = rest;
     return { ...ended, state: 'follows', at: followedAt ?? now.toISOString() };
@@ -84,7 +87,10 @@ const progressed = (restart: Restart, { read, unread, now }: Look): Restart => {
   return going(progressOf(view, restart), unread.length > 0 ? hostNotRead(unread) : failure);
 };
 
-/** With `earlySuccessCriteria`, a deployment is `COMPLETED` while old tasks run. So no other may be left. */
+/**
+ * With `earlySuccessCriteria`, a deployment is `COMPLETED` while old tasks are still running, so no other deployment
+ * may remain.
+ */
 const hasEnded = ({ deployments: [only, ...others], desired }: ServiceView, restart: Restart): boolean =>
   only !== undefined &&
   others.length === 0 &&
@@ -98,9 +104,9 @@ const failureOf = (view: ServiceView, { restart, ageMs }: { restart: Restart; ag
     const detail = whyFailing(view);
     return detail === undefined ? undefined : { reason: 'TasksFail', detail };
   }
-  // A rollback revives the old deployment, with the tasks that it still has.
+  // A rollback revives the old deployment with its remaining tasks.
   return fresh.length > 0 || ageMs >= lagMs
-    ? { reason: 'RolledBack', detail: withReason('ECS has gone back to the old deployment', fresh[0]) }
+    ? { reason: 'RolledBack', detail: withReason('ECS rolled back to the old deployment', fresh[0]) }
     : undefined;
 };
 
@@ -114,7 +120,7 @@ const hostNotRead = (caches: readonly string[]): Stuck => ({
 
 const stalled = (progress: string): Stuck => ({
   reason: 'Stalled',
-  detail: `the rollout has not ended within ${stallMs / minuteMs} minutes: ${progress}`,
+  detail: `the rollout did not finish within ${stallMs / minuteMs} minutes: ${progress}`,
 });
 
 const progressOf = ({ deployments, desired, hasPauseHook }: ServiceView, restart: Restart): string => {

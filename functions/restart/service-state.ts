@@ -9,9 +9,12 @@ import type { CallResult } from '../ports.ts';
 import { ageOf, durationOf, minuteMs } from '../shared/time.ts';
 import { addressOf, hostIn } from './changes.ts';
 
-/** Where a service stands, by the note of its Region. Pages, gdf, the report and game days share this judgement. */
+/**
+ * Derives a service's state from its Region's restart record. Pages, gdf, the report and game days all use this
+ * evaluation.
+ */
 
-/** The pass of each minute renews `checkedAt` after this time, if nothing else has changed. */
+/** If nothing else has changed, the scheduled pass renews `checkedAt` after this time. */
 export const renewMs = 4.5 * minuteMs;
 const overdueMs = renewMs + 3 * minuteMs;
 
@@ -19,7 +22,7 @@ export interface ServiceState extends Pick<SeenService, 'state'> {
   readonly detail: string;
 }
 
-/** The services of a datastore or cache in one Region, and what `Restart` has noted there. */
+/** A datastore's or cache's services in one Region, and the record that `Restart` keeps there. */
 export interface RegionServices {
   readonly region: Region;
   readonly services: readonly EcsService[];
@@ -27,24 +30,24 @@ export interface RegionServices {
 }
 
 export interface PlacedState extends EcsService, SeenService, ServiceState {
-  /** What would hinder its next restart. Absent if nothing was found. */
+  /** The problems that would hinder its next restart. Absent if none was found. */
   readonly findings?: readonly Obstacle[];
 }
 
 interface Question {
   readonly regions: readonly RegionServices[];
-  /** The parameter of the highest epoch that any Region shows. A Region that has returned may have an older one. */
+  /** The parameter with the highest epoch in any Region. A Region that has just recovered may have an older one. */
   readonly published: PublishedEndpoint | undefined;
   readonly now: Date;
 }
 
-/** The state of each service of a datastore or cache. */
+/** Returns the state of each service of a datastore or cache. */
 export const statesIn = ({ regions, published, now }: Question): readonly PlacedState[] =>
   regions.flatMap(({ region, services, note }) =>
     services.map((service): PlacedState => {
       const unknown = (detail: string) => ({ ...service, region, state: 'unknown', detail }) as const;
-      if (note.outcome === 'dark') return { ...unknown('its Region does not answer'), isSilent: true };
-      if (note.outcome !== 'answered') return unknown(`the note of Restart cannot be read: ${note.detail}`);
+      if (note.outcome === 'dark') return { ...unknown('its Region is not responding'), isSilent: true };
+      if (note.outcome !== 'answered') return unknown(`the Restart record cannot be read: ${note.detail}`);
       if (!published) return unknown('no published host was read');
       const { isIdle, findings = [] } = { ...note.value?.services[serviceName(service)] };
       const state = serviceState(note.value, { service, published, now });
@@ -52,7 +55,7 @@ export const statesIn = ({ regions, published, now }: Question): readonly Placed
     }),
   );
 
-/** Whether the pass of each minute has stopped. */
+/** Whether the scheduled pass has stopped running. */
 export const isOverdue = ({ checkedAt }: RestartNote, now: Date): boolean =>
   checkedAt !== undefined && ageOf(checkedAt, now.getTime()) > overdueMs;
 
@@ -61,16 +64,16 @@ export const serviceState = (
   { service, published, now }: { service: EcsService; published: PublishedEndpoint; now: Date },
 ): ServiceState => {
   const host = note && hostIn(note, published.datastore);
-  if (!note || !host) return { state: 'unknown', detail: 'Restart has not seen a host there yet' };
-  if (isOverdue(note, now)) return { state: 'unknown', detail: 'Restart has not run there lately' };
+  if (!note || !host) return { state: 'unknown', detail: 'Restart has not recorded a host in that Region yet' };
+  if (isOverdue(note, now)) return { state: 'unknown', detail: 'Restart has not run in that Region recently' };
   if (host.address !== addressOf(published))
-    return { state: 'behind', detail: `new tasks there still get ${host.address}` };
+    return { state: 'behind', detail: `new tasks in that Region still get ${host.address}` };
   return stateOfService({ ...note.services[serviceName(service)] });
 };
 
 export const noTasks = 'it has no tasks';
 
-/** The state of a service against the hosts that its own Region publishes. */
+/** Returns a service's state relative to the hosts that its own Region publishes. */
 export const stateOfService = ({ restart, isIdle, otherHost }: ServiceNote): ServiceState => {
   const found: ServiceState = restart
     ? stateOfRestart(restart)
@@ -80,12 +83,12 @@ export const stateOfService = ({ restart, isIdle, otherHost }: ServiceNote): Ser
   return otherHost === undefined ? found : { ...found, detail: `${found.detail}, but ${otherHost}` };
 };
 
-/** The same by its restart alone, which may be one of the past. */
+/** Returns a service's state based only on one restart, which may be an earlier one. */
 export const stateOfRestart = ({ state, stuck, progress, changedAt, at }: Restart): ServiceState => {
   if (state === 'follows')
     return {
       state,
-      detail: `no old task was left ${durationOf(Date.parse(at) - Date.parse(changedAt))} after the change`,
+      detail: `the last old task was gone ${durationOf(Date.parse(at) - Date.parse(changedAt))} after the change`,
     };
   if (stuck) return { state: 'stuck', detail: stuck.detail };
   return {
@@ -95,14 +98,14 @@ export const stateOfRestart = ({ state, stuck, progress, changedAt, at }: Restar
 };
 
 const verbs: Readonly<Record<ServiceState['state'], string>> = {
-  unchanged: 'needs no restart',
+  unchanged: 'does not need a restart',
   restarting: 'is restarting',
-  follows: 'follows',
+  follows: 'has the new endpoint',
   stuck: 'is stuck',
   behind: 'is behind',
-  unknown: 'is not known to follow',
+  unknown: 'is in an unknown state',
 };
 
-/** `production/web in us-west-2 is restarting: …`, without a full stop. */
+/** Formats a state as `production/web in us-west-2 is restarting: …`, without a full stop. */
 export const lineOf = (each: PlacedState): string =>
   `${serviceName(each)} in ${each.region} ${verbs[each.state]}: ${each.detail}`;

@@ -2,7 +2,7 @@ import { regionsWithServices, servicesOf, type WithServices } from '../../contra
 import type { Restarts } from '../../restart-ports.ts';
 import type { RegionServices } from '../service-state.ts';
 
-/** The services of a datastore in each Region, with the note of that Region. Never rejects. */
+/** Reads a datastore's services in each Region, together with that Region's restart record. Never rejects. */
 export const askRegions = (
   { restarts }: { readonly restarts: Restarts },
   datastore: WithServices,

@@ -6,10 +6,10 @@ import { type Listing, noteFor } from '../changes.ts';
 import { withDeployments } from '../deployments.ts';
 import { fitted } from '../fit-note.ts';
 
-/** Changes the note, and returns the result. `change` runs again if another pass has written in between. */
+/** Changes the restart record and returns the result. `change` runs again if another pass wrote in the meantime. */
 export type ChangeNote = (change: (note: RestartNote) => RestartNote) => Promise<RestartNote>;
 
-/** An evacuation starts a pass for each cache, and one of them wins each round. */
+/** An evacuation starts one pass per cache, and only one of them wins each round. */
 const maxAttempts = 20;
 const maxPauseMs = 200;
 
@@ -26,19 +26,22 @@ export const changingNote =
       if (await restartJournal.replace(note, stored?.revision)) return note;
       await clock.sleep(Math.random() * maxPauseMs);
     }
-    throw new Error(`other passes changed the note of the restarts ${maxAttempts} times in a row`);
+    throw new Error(`other passes changed the restart record ${maxAttempts} times in a row`);
   };
 
-/** A step of one service's restart. */
+/** A state transition in one service's restart. */
 export interface Move {
   readonly name: string;
   readonly from: Restart;
   readonly to: Restart;
-  /** What ECS showed before a call, so that its deployments are noted before a rollback can revive one. */
+  /** What ECS reported before a call, so that its deployments are recorded before a rollback can revive one. */
   readonly view?: ServiceView | undefined;
 }
 
-/** Stores the moves whose restart is still what it was, and returns those. So only one pass makes each move. */
+/**
+ * Stores and returns the transitions whose restart has not changed in the meantime, so that only one pass makes each
+ * transition.
+ */
 export const storeMoves = async <T extends Move>(
   changeNote: ChangeNote,
   moves: readonly T[],

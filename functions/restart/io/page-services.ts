@@ -14,7 +14,10 @@ import type { Pass, RestartPorts } from './pass.ts';
 
 type Used = Pick<RestartPorts, 'clock' | 'pager' | 'parameters'>;
 
-/** Pages what is stuck or would fail, and tells people when the services of a cache follow. */
+/**
+ * Pages services that are stuck or would fail to restart, and reports when a cache's services have picked up the new
+ * endpoint.
+ */
 export const pageServices = async (ports: Used, pass: Pass, note: RestartNote): Promise<void> => {
   const stored = new Map(Object.entries(note.standing));
   // A cache that is no longer listed may still have an open incident.
@@ -50,8 +53,9 @@ const unreachable = ({ config, here }: Pass, { cache, note }: Pick<Subject, 'cac
 };
 
 /**
- * A Region that is paused or has returned may publish a replaced host. Its services follow only once they have the newest
- * one. The Region that has shown the successor may stop answering, so the note remembers what was seen.
+ * A Region that is paused or has just recovered may publish a superseded host. Its services count as up to date only
+ * once they have the latest one. The Region that reported the successor may stop responding, so the record remembers
+ * it.
  */
 const isCurrent = async (ports: Used, { pass, subject }: { pass: Pass; subject: Subject }): Promise<boolean> => {
   const { cache } = subject;
@@ -72,7 +76,7 @@ const isCurrent = async (ports: Used, { pass, subject }: { pass: Pass; subject: 
   return false;
 };
 
-/** Sends the page that the services follow. Returns the problems that remain. */
+/** Sends the page that the services have picked up the new endpoint. Returns the remaining problems. */
 const tell = async (
   { pager }: Used,
   { pass, subject, standing }: { pass: Pass; subject: Subject; standing: readonly Standing[] },
@@ -88,7 +92,7 @@ const tell = async (
     ),
   );
   await pass.changeNote((note) => {
-    // Another pass may have found the next change meanwhile.
+    // Another pass may have detected the next change in the meantime.
     const isSame = hostIn(note, cache)?.changedAt === hostIn(subject.note, cache)?.changedAt;
     return { ...withStanding(note, cache, remaining), untold: note.untold.filter((each) => each !== cache || !isSame) };
   });

@@ -12,18 +12,18 @@ import { addressOf, hostIn, isNoted, type SeenHost } from '../changes.ts';
 import type { Pass, RestartPorts } from './pass.ts';
 
 interface Hosts {
-  /** The publications that add to the noted ones, by datastore or cache. */
+  /** The publications that differ from the recorded ones, by datastore or cache. */
   readonly hosts: Readonly<Record<string, SeenHost>>;
-  /** Why a parameter could not be read. */
+  /** The reason for each parameter that could not be read. */
   readonly failures: readonly string[];
 }
 
 type Dated = Parameter & { readonly at: string };
 
-/** Reads a parameter of this Region, or one of its versions. Rejects if Parameter Store does not answer. */
+/** Reads a parameter in this Region, or one of its versions. Rejects if Parameter Store does not respond. */
 type Read = (name: string) => Promise<Dated | undefined>;
 
-/** Reads the hosts that this Region publishes. A cache whose parameters cannot be read does not stop the others. */
+/** Reads the hosts that this Region publishes. A cache whose parameters cannot be read does not block the others. */
 export const readHosts = async (
   { parameters, clock }: Pick<RestartPorts, 'clock' | 'parameters'>,
   { pass, caches, note }: { pass: Pass; caches: readonly string[]; note: RestartNote },
@@ -47,8 +47,8 @@ export const readHosts = async (
 };
 
 /**
- * The plain parameters are written one by one. A later publication counts only once all of them agree with it, so that
- * no restart gives a task the values of two publications.
+ * The plain parameters are written one at a time. A new publication counts only once they all match it, so that a
+ * restart never gives a task values from two publications.
  */
 const readHost = async (
   read: Read,
@@ -58,17 +58,17 @@ const readHost = async (
   const parameter = publishedIn(endpoint, name);
   if (!endpoint || !parameter) return undefined;
   const host = { address: addressOf(parameter), region: parameter.primaryRegion, publishedAt: endpoint.at };
-  // The first sight does not wait for the plain parameters. They may come only with the first move.
+  // The first observation does not wait for the plain parameters, which may not exist until the first cutover.
   if (!known) {
-    // If an edit were noted, its repair would count as a change.
+    // If an edit were recorded, its repair would count as a change.
     const isEdited = hasForeignHost(parameter, (await read(plainHostOf(parameter)))?.value);
     return isEdited ? undefined : { ...host, members: await membersOf(read, parameter), changedAt: endpoint.at };
   }
-  // After a first deployment or an upgrade, `url` and `address` come without a new publication.
+  // After a first deployment or an upgrade, `url` and `address` appear without a new publication.
   if (isNoted(host, known) && !addressMembers.every((member) => known.members?.includes(member)))
     return { ...known, ...host, members: await membersOf(read, parameter) };
   if (endpoint.at <= known.publishedAt) return undefined;
-  // Somebody may have edited the plain parameters too, and a restart would give that host to every task.
+  // The plain parameters may have been edited too, and a restart would give that host to every task.
   if (hasForeignHost(parameter, known.address.replace(/:\d+$/, ''))) return undefined;
 
   const copies = copiesOf({ datastore, parameter });
@@ -80,7 +80,9 @@ const readHost = async (
   return { ...host, members: await membersOf(read, parameter), changedAt, awayUntil };
 };
 
-/** The plain parameters that have a host of this publication. A SecureString named `url` is the user's own. */
+/**
+ * Lists the plain parameters that contain a host from this publication. A SecureString named `url` belongs to the user.
+ */
 const membersOf = async (read: Read, parameter: PublishedEndpoint): Promise<string[]> => {
   const found = await Promise.all(addressMembers.map((each) => read(names.plainParameter(parameter.datastore, each))));
   return [
@@ -89,7 +91,10 @@ const membersOf = async (read: Read, parameter: PublishedEndpoint): Promise<stri
   ];
 };
 
-/** Whether the endpoint parameter and the plain one both named another host. A task that started then still has it. */
+/**
+ * Whether the endpoint parameter and the plain parameter both pointed to a different host. A task that started at that
+ * time still has it.
+ */
 const hadOtherHost = async (
   read: Read,
   { parameter, since }: { parameter: PublishedEndpoint; since: string },
@@ -102,7 +107,7 @@ const hadOtherHost = async (
   return endpoints.some((version) => {
     const other = version.at > since ? publishedIn(version, name) : undefined;
     if (!other || targetOf(other) === targetOf(parameter)) return false;
-    // Two edits that name one host at different times are no publication.
+    // Two edits that set the same host at different times are not a publication.
     const isEdit = hasForeignHost(other, targetOf(parameter));
     return copies
       .filter(({ value, at }) => value === targetOf(other) && at > since)
@@ -113,10 +118,10 @@ const hadOtherHost = async (
 const plainHostOf = ({ datastore, configuration }: PublishedEndpoint): string =>
   names.plainParameter(datastore, configuration === undefined ? 'primary' : 'configuration');
 
-/** Two parameters share one call, which takes ten names. */
+/** Two parameters share one call, which accepts ten names. */
 const maxVersions = 5;
 
-/** The newest first, each with the time at which it was replaced. */
+/** Reads the earlier versions, latest first, each with the time at which it was replaced. */
 const earlierVersions = async (read: Read, name: string): Promise<readonly (Dated & { readonly until: string })[]> => {
   const { version: newest = 1, at: changedAt = '' } = { ...(await read(name)) };
   const versions = Array.from({ length: Math.min(maxVersions, newest - 1) }, (_, index) => newest - 1 - index);

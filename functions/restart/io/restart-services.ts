@@ -10,13 +10,13 @@ import type { Pass, RestartPorts } from './pass.ts';
 import { readHosts } from './read-hosts.ts';
 
 interface Outcome {
-  /** The services for which this pass has begun to gather changes, and the time at which the last of them is due. */
+  /** The services for which this pass has started collecting changes, and the time at which the last of them is due. */
   readonly gathering: { readonly services: readonly ListedService[]; readonly until: number };
-  /** Why a parameter could not be read. */
+  /** The reason for each parameter that could not be read. */
   readonly failures: readonly string[];
 }
 
-/** Notes the hosts of these caches, and calls ECS for each service that is due. Passes may overlap. */
+/** Records the hosts of the given caches, and calls ECS for each service that is due. Passes may overlap. */
 export const restartServices = async (ports: RestartPorts, pass: Pass, caches: readonly string[]): Promise<Outcome> => {
   const { services, changeNote } = pass;
   let before = await changeNote((note) => note);
@@ -57,7 +57,10 @@ const restartsIn = (note: RestartNote, services: readonly ListedService[]): read
 const moved = (all: readonly Found[], next: (found: Found) => Promise<Restart>): Promise<(Found & Move)[]> =>
   Promise.all(all.map(async (found) => ({ ...found, to: await next(found) })));
 
-/** The call is stored before it is made. A service that cannot be read is called all the same: its host has changed. */
+/**
+ * The call is recorded before it is made. A service that cannot be read is restarted anyway, because its host has
+ * changed.
+ */
 const call = async (
   { ecs, clock, log }: RestartPorts,
   { pass, due }: { pass: Pass; due: readonly Found[] },
@@ -78,7 +81,7 @@ const call = async (
   await storeMoves(pass.changeNote, results);
 };
 
-/** Finds out what became of calls without an answer, and repeats those that had no effect. */
+/** Checks the outcome of calls that got no response, and retries the ones that had no effect. */
 const settle = async (
   ports: RestartPorts,
   { pass, unsettled }: { pass: Pass; unsettled: readonly Found[] },

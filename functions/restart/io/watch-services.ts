@@ -16,9 +16,12 @@ import type { Pass, RestartPorts } from './pass.ts';
 
 type Used = Pick<RestartPorts, 'clock' | 'ecs'>;
 
-/** Reads every service, judges its rollout, and checks whether the next restart would work. Changes nothing in ECS. */
+/**
+ * Reads every service, evaluates its rollout, and checks whether the next restart would work. Does not change anything
+ * in ECS.
+ */
 export const watchServices = async (ports: Used, pass: Pass): Promise<RestartNote> => {
-  // The note is read first, so no restart is judged by a reading from before its call.
+  // The record is read first, so that a restart is never evaluated against a reading from before its call.
   const before = await pass.changeNote((note) => note);
   const all = publicationsIn(pass, before);
   const inspections = await Promise.all(pass.services.map((service) => inspect(ports, { pass, service, all })));
@@ -39,7 +42,7 @@ export const watchServices = async (ports: Used, pass: Pass): Promise<RestartNot
       return [name, inspected(note.services[name], each)];
     });
     const { services } = fitted({ ...note, services: Object.fromEntries(checked) });
-    // On a day when nothing changes, most passes write nothing.
+    // When nothing changes, most passes do not write anything.
     const isRecent = note.checkedAt !== undefined && ageOf(note.checkedAt, now.getTime()) < renewMs;
     const isSame = canonical(services) === canonical(note.services);
     return isRecent && isSame ? note : { ...note, services, checkedAt: now.toISOString() };
