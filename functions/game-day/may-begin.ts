@@ -14,13 +14,13 @@ import { isQuestionMoot } from '../state/claim.ts';
 import type { ClientAlarm, PublishedResult } from '../state/observation.ts';
 import { onlyPrimary } from '../state/roles.ts';
 
-/** What a game day needs to know of a member Region. Each one has to follow both moves. */
+/** The facts that a game day needs about a member Region. Every member has to follow both moves. */
 export interface MemberFacts {
   readonly region: Region;
   readonly group: CallResult<GroupView>;
   readonly published: PublishedResult;
   readonly inForce: InForce;
-  /** Obstacles to the next failover, as the Region's `Reconcile` last found them. */
+  /** The blockers for the next failover, as last found by the Region's `Reconcile`. */
   readonly obstacles: CallResult<readonly Obstacle[]>;
 }
 
@@ -30,11 +30,14 @@ export interface GameDayFacts {
   readonly incident: Incident;
   readonly now: number;
   readonly clientAlarms: readonly ClientAlarm[];
-  /** Why the clients of DNS could not follow the move away from home. */
+  /** The reason that DNS clients could not follow the move away from the home Region. */
   readonly dnsObstacle?: string | undefined;
 }
 
-/** Why a game day must not begin now: one of its moves could not go, or its soak would end at once. */
+/**
+ * Returns the reason that a game day must not start now: one of its moves would fail, or its soak would end
+ * immediately.
+ */
 export const whyNoGameDay = ({
   home,
   members,
@@ -52,66 +55,74 @@ export const whyNoGameDay = ({
   return members.flatMap((member) => whyUnready(member, home) ?? [])[0] ?? dnsObstacle;
 };
 
-/** What the journal says against a game day. */
+/** Returns any reason in the journal not to start a game day. */
 export const whyBusy = (incident: Incident, now: number): string | undefined => {
   const { claim, outage, gameDayPause } = incident;
-  if (isPausing(gameDayPause, now)) return 'another game day pauses its writes';
-  if (claim && !isQuestionMoot(incident)) return `another run works on it: ${claim.owner}`;
-  return outage && outage.servedSince === undefined ? `there is an outage since ${dateOf(outage.since)}` : undefined;
+  if (isPausing(gameDayPause, now)) return 'another game day is pausing its writes';
+  if (claim && !isQuestionMoot(incident)) return `another run is in progress: ${claim.owner}`;
+  return outage && outage.servedSince === undefined
+    ? `an outage has been in progress since ${dateOf(outage.since)}`
+    : undefined;
 };
 
-/** What a game day with an outage needs to know in addition. */
+/** The additional facts that a game day with an outage needs. */
 export interface OutageFacts extends Pick<GameDayFacts, 'home' | 'incident' | 'now'> {
   readonly deployment: Deployment;
   readonly away: Region;
   readonly datastore: Datastore;
-  /** The automation that is in force in `away`. */
+  /** The automation mode in effect in `away`. */
   readonly automation: InForce['automation'];
   readonly hasPassedGameDay: boolean;
-  /** What `Reconcile` in each of the two Regions was deployed with. */
+  /** The deployment that `Reconcile` reports in each of the two Regions. */
   readonly deployments: readonly CallResult<string | undefined>[];
-  /** The time of the last failover, unless a person has acknowledged it. */
+  /** The time of the last failover, unless an operator has acknowledged it. */
   readonly promotedAt: number | undefined;
 }
 
-/** Why writes must not be paused for an outage now: no failover would end the pause, or the pause is untried. */
+/**
+ * Returns the reason that writes must not be paused for an outage now: no failover would end the pause, or pausing has
+ * not been tested.
+ */
 export const whyNoOutage = (facts: OutageFacts): string | undefined => {
   const { home, away, datastore, automation, deployments, incident, promotedAt, now } = facts;
   const { gameDays, network, clientAlarms, policy } = datastore;
   if (gameDays?.outageLimit === undefined) return 'an outage needs gameDays.outageLimit in the configuration';
-  if (!facts.hasPassedGameDay) return 'an outage needs a plain game day first: none has passed in the last 90 days';
+  if (!facts.hasPassedGameDay)
+    return 'an outage requires a regular game day first, and none has passed in the last 90 days';
   const [own, theirs] = deployments.map(valueIfAnswered);
   if (own === undefined || own !== theirs)
-    return `${home} is not known to run the same version and configuration as ${away}: deploy both`;
-  // The API of the primary's Region answers in a game day, so it confirms nothing.
+    return `could not confirm that ${home} runs the same version and configuration as ${away}: deploy both Regions`;
+  // The primary Region's API keeps responding during a game day, so it cannot confirm the outage.
   if (automation === 'auto' && !(network[away]?.reachesOthers && clientAlarms.length > 0))
-    return `with automation auto, an outage needs reachesOthers in ${away} and a client alarm to be confirmed`;
+    return `with automation set to auto, confirming an outage requires reachesOthers in ${away} and a client alarm`;
   const cooldownEnd = (promotedAt ?? Number.NEGATIVE_INFINITY) + policy.cooldown * 1000;
   if (now < cooldownEnd)
     return print(
       facts.deployment,
       advice`the last failover's cooldown lasts until ${dateOf(cooldownEnd)}: wait, or run ${gdf('acknowledge')}`,
     );
-  // Its pages would count as a relapse of the last outage.
+  // The game day's pages would count as a relapse of the last outage.
   if (incident.outage && !hasEnded(incident.outage, now)) return 'the last outage ended less than ten minutes ago';
   return undefined;
 };
 
 const whyUnsettled = ({ region, group }: MemberFacts, home: Region): string | undefined => {
-  if (group.outcome !== 'answered') return `${region} does not answer: ${group.detail}`;
+  if (group.outcome !== 'answered') return `${region} is not responding: ${group.detail}`;
   const primary = onlyPrimary(group.value);
-  if (primary !== home) return `the primary is ${primary ?? 'unclear'}, and its home is ${home}`;
+  if (primary !== home) return `the primary is ${primary ?? 'unclear'}, but its home Region is ${home}`;
   return group.value.status === 'available'
     ? undefined
     : `the datastore is ${group.value.status}: wait until it is available`;
 };
 
 const whyUnready = ({ region, published, inForce, obstacles }: MemberFacts, home: Region): string | undefined => {
-  if (!mayAct(inForce.automation)) return `in ${region} the switch is ${describeSwitch(inForce)}`;
-  if (published.outcome !== 'answered') return `the parameter of ${region} cannot be read: ${published.detail}`;
-  if (published.value?.primaryRegion !== home) return `the parameter of ${region} does not point to ${home}`;
-  if (obstacles.outcome !== 'answered') return `Reconcile in ${region} does not answer: ${obstacles.detail}`;
+  if (!mayAct(inForce.automation)) return `the automation switch in ${region} is ${describeSwitch(inForce)}`;
+  if (published.outcome !== 'answered') return `the parameter in ${region} cannot be read: ${published.detail}`;
+  if (published.value?.primaryRegion !== home) return `the parameter in ${region} does not point to ${home}`;
+  if (obstacles.outcome !== 'answered') return `Reconcile in ${region} is not responding: ${obstacles.detail}`;
   const obstacle = obstacles.value.find(isBlocking);
-  // Whoever does not want to wait for `Reconcile` can start a dry run of the failover, which checks again at once.
-  return obstacle && `${obstacle.reason}: ${obstacle.detail}. Reconcile in ${region} checks again within five minutes`;
+  // To avoid waiting for `Reconcile`, an operator can start a failover dry run, which rechecks immediately.
+  return (
+    obstacle && `${obstacle.reason}: ${obstacle.detail}. Reconcile in ${region} will check again within five minutes`
+  );
 };

@@ -5,24 +5,24 @@ import { minuteMs } from '../shared/time.ts';
 import type { InForce } from '../state/automation-switch.ts';
 
 interface MoveContext {
-  /** The move until this switchover ended. */
+  /** The state of the move before this switchover ended. */
   readonly before: Move;
-  /** The switch in the Region of the switchover, read after its end. */
+  /** The automation switch in the switchover's Region, read after the switchover ended. */
   readonly automation: InForce['automation'];
-  /** In the move home: whether the Region that took over still publishes itself. */
+  /** During the failback: whether the Region that took over still publishes itself. */
   readonly isUnmoved?: boolean;
 }
 
-/** Whether a move of the primary is over after this switchover, or another one is started. */
+/** Decides whether moving the primary is finished after this switchover, or another switchover must be started. */
 export const moveOf = (output: Partial<Outcome> | undefined, context: MoveContext): Move => {
   const { before, automation, isUnmoved } = context;
   const { execution, attempt } = before;
   const { outcome, rtoMs, closedAt = '', objections = [], reason = 'the run failed: see its execution' } = output ?? {};
-  // A switchover is held by its first objection.
+  // A switchover is held by its first blocking guard.
   const cause = objections[0]?.guard;
   const isUnread = cause === 'RolesUnclear' || (cause === 'AutomationOff' && !isSwitchedOff(automation));
   const isMoved = outcome === 'lossless' || outcome === 'lossy';
-  // Right after the move away, the API of home may still name home as the primary.
+  // Right after the move away, the home Region's API may still report the home Region as the primary.
   const isStale = cause === 'AlreadyPrimary' && isUnmoved === true;
   const isChanging = isStale || (!isFinal(cause) && objections.some(({ guard }) => guard === 'ChangeInProgress'));
   const { attempts, since } = before.changing ?? { attempts: 0, since: closedAt };
@@ -47,7 +47,7 @@ export const moveOf = (output: Partial<Outcome> | undefined, context: MoveContex
 };
 
 /**
- * Reasons for a hold that end the move: somebody else has acted, or there is a real outage, which comes before a game
+ * The guards that end the move: someone else has acted, or there is a real outage, which takes priority over a game
  * day.
  */
 const final: readonly Guard[] = [
@@ -60,11 +60,11 @@ const final: readonly Guard[] = [
 
 const isFinal = (cause: Guard | undefined): boolean => final.some((guard) => guard === cause);
 
-/** A run also holds as `AutomationOff` if it cannot read the switch. So the switch itself is asked. */
+/** A run is also held with `AutomationOff` if it cannot read the automation switch, so check the switch itself. */
 export const isSwitchedOff = (automation: MoveContext['automation']): boolean =>
   automation === 'off' || automation === 'observe';
 
-/** After a promotion the Global Datastore stays `modifying` for minutes, and ElastiCache refuses another one. */
+/** After a promotion, the Global Datastore stays `modifying` for minutes, and ElastiCache rejects another promotion. */
 const maxChangeMs = 15 * minuteMs;
 
 /** AWS may throttle reads for minutes. */
@@ -72,8 +72,8 @@ const maxUnreadAttempts = 40;
 const maxOtherAttempts = 5;
 
 /**
- * Whether a run that held is started again. Attempts that met a change or a failed read do not count against the other
- * causes, because the Regions need some time to agree after either.
+ * Whether a held run should be retried. Attempts that hit a change in progress or a failed read do not count against
+ * the limit for other causes, because the Regions need some time to agree after either.
  */
 const isTemporary = (
   { cause, isUnread }: { readonly cause: Guard | undefined; readonly isUnread: boolean },

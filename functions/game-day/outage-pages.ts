@@ -10,17 +10,20 @@ import { timeOf } from '../shared/time.ts';
 import { drainMs } from './outage.ts';
 import { isUnplayed } from './outage-report.ts';
 
-/** How long writes pause in the outage of a game day, and how people give up without a loss. */
+/** Explains how long a game day's outage pauses writes, and how to abort without losing any. */
 export const pauseLines = (
   { datastore, away }: Pick<GameDay, 'datastore' | 'away'>,
   { limit, freeze }: { readonly limit: number; readonly freeze: number },
 ): readonly Advice[] => [
-  `Writes pause until a failover has made ${away} the primary. If no promotion is called within ${limit} s, they go on about ${drainMs / 1000} s later.`,
-  `As in a switchover, writes can be lost if the promotion takes more than ${freeze} s, or if the pause cannot be renewed meanwhile.`,
-  advice`Do not stop the execution: that can lose writes too. Until the promotion is called, you can give up: decline the failover, or run: ${gdfCommand('pause', datastore)}`,
+  `Writes will pause until a failover makes ${away} the primary. If no promotion is requested within ${limit} s, they will resume about ${drainMs / 1000} s later.`,
+  `As in a switchover, writes can be lost if the promotion takes more than ${freeze} s, or if the pause cannot be renewed during that time.`,
+  advice`Do not stop the execution, because that can also lose writes. To abort before the promotion is requested, decline the failover or run: ${gdfCommand('pause', datastore)}`,
 ];
 
-/** The page before the pause. The journal of home has no note of the game day, so its pages cannot name it. */
+/**
+ * The page that is sent before the pause. The home Region's journal has no record of the game day, so that Region's
+ * pages cannot mention it.
+ */
 export const outageBeginsPage = (day: GameDay, { gameDays, policy }: Datastore): Page => {
   const { datastore, home, away, requestedBy, reason } = day;
   const by = requestedBy === undefined ? '' : ` by ${requestedBy}`;
@@ -30,11 +33,11 @@ export const outageBeginsPage = (day: GameDay, { gameDays, policy }: Datastore):
     region: away,
     headline: 'an outage begins',
     clients: { state: 'unchecked' },
-    summary: 'A game day will pause the writes of all clients in a few seconds.',
-    todo: `Answer the pages of ${away} as in a real outage.`,
+    summary: 'A game day will pause all client writes in a few seconds.',
+    todo: `Respond to pages from ${away} as you would in a real outage.`,
     facts: [
       ...pauseLines(day, { limit: gameDays?.outageLimit ?? 0, freeze: policy.freeze }),
-      `Pages and alarms of ${home} do not know of the game day. Repair nothing there until its verdict has come.`,
+      `Pages and alarms from ${home} will not mention the game day. Do not repair anything there until you have the game day result.`,
       quoted(ended(`The game day was started${by}${reason === undefined ? '' : `: ${reason}`}`)),
     ],
     execution: day.execution.id,
@@ -50,52 +53,58 @@ const phaseNames = {
   publishedMs: 'published',
 } as const;
 
-/** The time of each phase that was reached, and whether a write was lost. */
+/** Reports the duration of each phase that was reached, and whether any writes were lost. */
 export const outageLine = (outage: OutageReport): string => {
   const phases = Object.entries(phaseNames).flatMap(([phase, name]) => {
     const ms: unknown = Reflect.get(outage, phase);
     return typeof ms === 'number' ? [`${name} ${Math.round(ms / 1000)} s`] : [];
   });
-  const loss = outage.isLossless ? 'No acknowledged write was lost.' : lossOf(outage);
+  const loss = outage.isLossless ? 'No acknowledged writes were lost.' : lossOf(outage);
   return phases.length > 0 ? `Outage: ${phases.join(', ')}. ${loss}` : loss;
 };
 
 const promotions: readonly OutageEnd[] = ['Promoted', 'NotPublished', 'PromotedByOthers'];
 
 const lossOf = (outage: OutageReport): string => {
-  if (isUnplayed(outage)) return 'Nothing has moved.';
+  if (isUnplayed(outage)) return 'Nothing was moved.';
   return promotions.includes(outage.end)
     ? 'Acknowledged writes may be lost.'
-    : 'Nothing was promoted. Whether the caches kept every write is not known.';
+    : 'Nothing was promoted. It is unknown whether the caches kept every write.';
 };
 
 const unplayed =
-  'Nothing to repair: this says nothing against a real failover. Game days without an outage still work.';
-const real = advice`Run ${gdf('status')}, and follow the pages of the outage: it may be real. The game day moves nothing home.`;
+  'There is nothing to repair. This does not mean that a real failover would fail. Game days without an outage still work.';
+const real = advice`Run ${gdf('status')} and follow the outage pages, because the outage may be real. The game day will not fail back.`;
 
-/** What to do after an outage that led to no soak. `isMeant`: people chose this end, or it shows no fault. */
+/**
+ * The advice after an outage that did not lead to a soak. `isMeant` means that an operator chose this outcome, or that
+ * it does not indicate a fault.
+ */
 const afterEnd: Readonly<Record<OutageEnd, { readonly todo?: Advice; readonly isMeant?: true }>> = {
-  NotPaused: { todo: 'Start the game day again. If the cause below lasts, remove it first.', isMeant: true },
+  NotPaused: { todo: 'Start the game day again. If the cause below persists, fix it first.', isMeant: true },
   ReplicationWentOn: { todo: unplayed, isMeant: true },
   Declined: { isMeant: true },
-  SwitchedOff: { todo: advice`When automation may act again, run ${gdf('resume')}.`, isMeant: true },
+  SwitchedOff: { todo: advice`When you are ready to turn automation back on, run ${gdf('resume')}.`, isMeant: true },
   LimitPassed: {
-    todo: 'Read the pages of the outage, and find out why no failover began. A real one may wait as well.',
+    todo: 'Review the outage pages and find out why no failover started. A real failover may be delayed in the same way.',
   },
-  Refused: { todo: 'Read the page of the run, and remove the cause. A real failover may be refused as well.' },
+  Refused: { todo: 'Review the page for the failover run and fix the cause. A real failover may be rejected too.' },
   PauseBroken: { todo: real },
   NotPublished: { todo: real },
   PromotedByOthers: { todo: real },
   Promoted: { todo: real },
 };
 
-/** What the verdict of a game day says of its outage. */
+/** Returns the facts about the outage for a game day's result page. */
 export const outageFacts = ({ outage }: GameDayReport, { movedAway }: GameDayState): readonly string[] => {
   if (outage) return [outageLine(outage)];
   return movedAway?.held ? [diedLine] : [];
 };
 
-/** The parts of a verdict that an outage decides: an end without a move, and the cooldown after a failover. */
+/**
+ * Returns the parts of the result page that depend on the outage: an ending without a move, and the cooldown after a
+ * failover.
+ */
 export const afterOutage = (report: GameDayReport, state: GameDayState): Partial<Page> => {
   const { outage } = report;
   if (!outage) return {};
@@ -106,7 +115,7 @@ const withoutMove = (outage: OutageReport, { day, movedAway }: GameDayState): Pa
   const { todo, isMeant } = afterEnd[outage.end];
   const isServed = movedAway?.isServed === true;
   return {
-    ...(isUnplayed(outage) && { headline: 'could not be played' }),
+    ...(isUnplayed(outage) && { headline: 'could not be simulated' }),
     clients: clientsAfter(outage.end, { isServed, away: day.away }),
     todo: isServed ? todo : real,
     wakes: !(isMeant && isServed),
@@ -115,22 +124,22 @@ const withoutMove = (outage: OutageReport, { day, movedAway }: GameDayState): Pa
 
 const clientsAfter = (end: OutageEnd, { isServed, away }: { isServed: boolean; away: string }): Verdict => {
   if (end === 'NotPublished')
-    return { state: 'unknown', detail: 'the promotion has not ended, and writes to the old primary may be lost' };
+    return { state: 'unknown', detail: 'the promotion has not finished, and writes to the old primary may be lost' };
   if (!isServed) return { state: 'unknown', detail: 'no test write passed at the end' };
-  const through = promotions.includes(end) ? ` through the parameter of ${away}` : '';
+  const through = promotions.includes(end) ? ` through the parameter in ${away}` : '';
   return { state: 'served', detail: `a test write${through} passed at the end` };
 };
 
-/** What people must know if a game day failed, or was stopped, while it paused writes. */
+/** The warning for a game day that failed or was stopped while it was pausing writes. */
 export const diedLine =
-  'The pause of writes ends by itself. If a promotion was under way, acknowledged writes may be lost.';
+  'The write pause will end automatically. If a promotion was in progress, acknowledged writes may be lost.';
 
 const onCooldown = (report: GameDayReport, state: GameDayState): Partial<Page> => {
   const { datastore, away: region } = state.day;
   const endsAt = report.outage?.cooldownEndsAt;
   const call = state.movedAway?.held?.call;
   if (endsAt === undefined || !call) return {};
-  const why = `Until ${timeOf(endsAt)}, automation starts no other failover. To end this cooldown`;
+  const why = `Until ${timeOf(endsAt)}, automation will not start another failover. To end this cooldown`;
   return {
     ...(report.verdict === 'passed' && { todo: 'Acknowledge the failover with the command below.' }),
     commands: [{ why, ...acknowledgeCommand({ datastore, region, epoch: call.epoch, promotedAt: call.calledAt }) }],

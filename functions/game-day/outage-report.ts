@@ -7,10 +7,13 @@ interface Facts {
   readonly closedAt: string;
 }
 
-/** Whether the outage could not be played. That says nothing about a real failover. */
+/** Whether the outage could not be simulated, which says nothing about a real failover. */
 export const isUnplayed = ({ end }: OutageReport): boolean => end === 'NotPaused' || end === 'ReplicationWentOn';
 
-/** The outage of a game day for its report. Undefined unless there was one, and its end was seen. Pure. */
+/**
+ * Builds the outage section of a game day's report. Undefined unless there was an outage and its end was observed.
+ * Pure.
+ */
 export const outageReportOf = ({ movedAway }: GameDayState, facts: Facts): OutageReport | undefined => {
   const { end, held, isLossless = false } = movedAway ?? {};
   if (end === undefined) return undefined;
@@ -28,7 +31,7 @@ export const outageReportOf = ({ movedAway }: GameDayState, facts: Facts): Outag
 type Phases = Pick<OutageReport, 'detectedMs' | 'decidedMs' | 'approvedMs' | 'promotedMs' | 'publishedMs'>;
 
 const phasesOf = ({ fence, detectedAt, askedAt, call }: HeldOutage): Phases => {
-  // A check that began right before the pause may be the first one that fails.
+  // A check that began just before the pause may be the first one to fail.
   const detected = detectedAt && (detectedAt > fence.raisedAt ? detectedAt : fence.raisedAt);
   const spans = {
     detectedMs: [fence.raisedAt, detected],
@@ -44,7 +47,10 @@ const phasesOf = ({ fence, detectedAt, askedAt, call }: HeldOutage): Phases => {
   );
 };
 
-/** How long clients waited, without the time that the policy and people chose. Undefined without a publication. */
+/**
+ * Returns how long clients waited, excluding the policy's persistence period and the time spent on approval. Undefined
+ * if nothing was published.
+ */
 export const failoverMs = ({ movedAway }: GameDayState, { policy }: Facts): number | undefined => {
   if (!movedAway?.held || movedAway.outageMs === undefined) return undefined;
   const { decidedMs = 0, approvedMs = 0 } = phasesOf(movedAway.held);

@@ -11,63 +11,72 @@ import { afterRenewal } from '../switchover/fence.ts';
 import { isSwitchedOff } from './move.ts';
 
 /**
- * The outage of a game day, from one round to the next. All of it is pure.
+ * Advances a game day's simulated outage from one round to the next. Pure.
  *
- * Invariant (N30): the secondary is paused only while the primary is. So the secondary's lease ends before the
- * primary's, and the primary is the last to be released. No acknowledged write can then be missing in a promotion.
+ * Invariant (N30): the secondary is paused only while the primary is paused. The secondary's lease therefore ends
+ * before the primary's, and the primary is released last. This guarantees that a promotion cannot miss an acknowledged
+ * write.
  */
 
-/** The secondary's pause ends this long before the primary's, also if the clocks of the Regions differ. */
+/** The secondary's pause ends this long before the primary's, which allows for clock skew between the Regions. */
 const aheadMs = 5000;
 
-/** A run may call on evidence that is 20 s old. So the primary stays paused for longer after replication has resumed. */
+/**
+ * A run may promote on evidence that is 20 s old, so the primary stays paused for longer than that after replication
+ * resumes.
+ */
 export const drainMs = 25_000;
 
-/** When the secondary's pause must end, by the last confirmed lease of the primary. */
+/** Returns when the secondary's pause must end, based on the primary's last confirmed lease. */
 export const secondaryLeaseEnd = ({ until }: Fence): number => until - aheadMs;
 
-/** Why the secondary is not paused on all its shards, by its answer to the first `hold`. */
+/** Returns the reason that the secondary is not paused on all shards, based on its response to the first `hold`. */
 export const whyNotHeld = (result: CallResult<FenceAnswer>, count: number): string | undefined => {
   const { shards = [], detail } = result.outcome === 'answered' ? result.value : { detail: result.detail };
   const unheld = shards.find(({ role, marked, refusal }) => role !== 'slave' || !marked || refusal !== undefined);
   if (!unheld && shards.length >= count) return undefined;
-  const why = unheld ? `shard ${unheld.shard} answered ${unheld.refusal ?? `as ${unheld.role}`}` : 'a shard is silent';
+  const why = unheld
+    ? `shard ${unheld.shard} returned ${unheld.refusal ?? `the role ${unheld.role}`}`
+    : 'a shard is not responding';
   return `the secondary could not be paused: ${detail ?? why}`;
 };
 
-/** The fence after the plug. It is broken if a client's write came in between, or if a shard did not take the plug. */
+/**
+ * Returns the fence after writing the plug. The fence is broken if a client write got in between, or if a shard did not
+ * accept the plug.
+ */
 export const afterPlug = (
   fence: Fence,
   result: CallResult<FenceAnswer>,
   times: { now: Date; until: number },
 ): Fence => {
-  const { shards = [], detail = 'a shard gave no count of its writes' } =
+  const { shards = [], detail = 'a shard did not report its write count' } =
     result.outcome === 'answered' ? result.value : { detail: result.detail };
   const counts = shards.flatMap(({ shard, changes, changesBefore }) =>
     changes && changesBefore ? [[shard, changes] as const] : [],
   );
   if (counts.length < fence.shards.length) {
     const why = shards.find(({ refusal }) => refusal !== undefined)?.refusal ?? detail;
-    return { ...fence, broken: `the primary did not take the write at which the secondary stops: ${why}` };
+    return { ...fence, broken: `the primary did not accept the write that stops replication to the secondary: ${why}` };
   }
   const before = shards.map((shard) => ({ ...shard, changes: shard.changesBefore }));
   const checked = afterRenewal(fence, { outcome: 'answered', value: { shards: before } }, times);
   return { ...checked, changes: Object.fromEntries(counts) };
 };
 
-/** A pause that ended long ago does not begin again, as it would after a redrive. */
+/** A pause that ended long ago must not start again, as it otherwise would after a redrive. */
 export const needsRenewal = ({ fence, secondary }: HeldOutage, now: number): boolean =>
   !(fence.demotedAt !== undefined && secondary.isPromoted) && now < fence.until + drainMs;
 
 interface Reading {
-  /** Undefined if the journal did not answer in this round. */
+  /** Undefined if the journal did not respond in this round. */
   readonly incident: Incident | undefined;
   readonly automation: InForce['automation'] | undefined;
   readonly limitSeconds: number;
   readonly now: number;
 }
 
-/** The outage after the renewal of the primary's pause, and a reading of the journal and the switch. */
+/** Updates the outage after renewing the primary's pause and reading the journal and the automation switch. */
 export const afterReading = (before: HeldOutage, reading: Reading): HeldOutage => {
   const held = reading.incident ? withProgress(before, reading.incident) : before;
   return givingUp(held, whyGiveUp(held, reading));
@@ -75,7 +84,7 @@ export const afterReading = (before: HeldOutage, reading: Reading): HeldOutage =
 
 type GivenUp = HeldOutage['givenUp'];
 
-/** The first cause counts. */
+/** Marks the outage as aborted. The first cause is kept. */
 export const givingUp = (held: HeldOutage, cause: GivenUp): HeldOutage =>
   held.givenUp || !cause ? held : { ...held, givenUp: cause };
 
@@ -88,7 +97,7 @@ const withProgress = ({ call: _, ...held }: HeldOutage, { intent, approval, outa
     return givingUp(seen, { end: 'Declined', detail: 'the failover was declined' });
   if (!intent || !isCalledAfter(intent, raisedAt)) return seen;
   if (intent.refusedAt !== undefined)
-    return givingUp(seen, { end: 'Refused', detail: 'ElastiCache refused or throttled the promotion' });
+    return givingUp(seen, { end: 'Refused', detail: 'ElastiCache rejected or throttled the promotion' });
   const { owner, epoch, calledAt, aheadAt, verifiedAt, publishedAt } = intent;
   const writableAt = aheadAt ?? verifiedAt;
   const times = { calledAt, ...(writableAt && { writableAt }), ...(publishedAt && { publishedAt }) };
@@ -104,22 +113,22 @@ const whyGiveUp = (held: HeldOutage, { automation, limitSeconds, now }: Reading)
   if (fence.broken !== undefined) return { end: 'PauseBroken', detail: fence.broken };
   if (fence.demotedAt !== undefined) return { end: 'PauseBroken', detail: 'the paused primary has become a replica' };
   if (now >= secondaryLeaseEnd(fence))
-    return { end: 'PauseBroken', detail: `${fence.region} did not renew the pause of writes: its outage may be real` };
+    return { end: 'PauseBroken', detail: `${fence.region} did not renew the write pause, so its outage may be real` };
   if (automation !== undefined && isSwitchedOff(automation))
-    return { end: 'SwitchedOff', detail: `somebody set the switch to ${automation}` };
+    return { end: 'SwitchedOff', detail: `someone set the automation switch to ${automation}` };
   if (now - Date.parse(fence.raisedAt) < limitSeconds * 1000) return undefined;
-  const what = askedAt === undefined ? 'no run called a promotion' : 'no approval led to a promotion';
+  const what = askedAt === undefined ? 'no run requested a promotion' : 'no approval led to a promotion';
   return { end: 'LimitPassed', detail: `${what} within ${limitSeconds} s` };
 };
 
 const promotionSince = ({ call, promotingSince }: HeldOutage): string | undefined => call?.calledAt ?? promotingSince;
 
-/** Whether the game day still waits for a promotion. */
+/** Whether the game day is still waiting for a promotion. */
 export const awaitsCall = (held: HeldOutage): boolean => !held.givenUp && promotionSince(held) === undefined;
 
 export type SecondaryAct = 'hold' | 'release' | 'find';
 
-/** What this round does on the secondary. Once its pause is over, it is only read. */
+/** Returns this round's action on the secondary. Once its pause has ended, it is only read. */
 export const secondaryAct = (held: HeldOutage, now: number): SecondaryAct => {
   if (awaitsCall(held)) return 'hold';
   return now < held.secondary.pausedUntil ? 'release' : 'find';
@@ -131,7 +140,10 @@ interface Answered {
   readonly now: number;
 }
 
-/** The outage after the secondary's answer. A `hold` without an answer may have worked, and a `release` may not. */
+/**
+ * Updates the outage with the secondary's response. Without a response, a `hold` may have succeeded and a `release` may
+ * have failed.
+ */
 export const afterSecondary = (before: HeldOutage, { act, result, now }: Answered): HeldOutage => {
   const shards = valueIfAnswered(result)?.shards ?? [];
   const isWhole = shards.length >= before.secondary.shards && shards.every(({ refusal }) => refusal === undefined);
@@ -158,16 +170,22 @@ export const afterSecondary = (before: HeldOutage, { act, result, now }: Answere
 
 type Secondary = HeldOutage['secondary'];
 
-/** Only a secondary that was paused all the time, and has never stopped, shows that a pause does not stop it. */
+/** Only a secondary that was paused throughout and never stopped proves that a pause does not stop replication. */
 const whyPlugArrived = ({ mayHaveLapsed, stoppedAtOffset }: Secondary): GivenUp => {
   if (mayHaveLapsed) return { end: 'NotPaused', detail: "the game day did not renew the secondary's pause in time" };
   return stoppedAtOffset === undefined
-    ? { end: 'ReplicationWentOn', detail: 'the pause of the secondary did not stop replication' }
-    : { end: 'PauseBroken', detail: 'replication resumed: the secondary has restarted, or copied everything again' };
+    ? { end: 'ReplicationWentOn', detail: 'pausing the secondary did not stop replication' }
+    : { end: 'PauseBroken', detail: 'replication resumed because the secondary restarted or did a full resync' };
 };
 
-/** While its link is up, the checks take such an offset for arriving data. So no run would ever call. */
-const offsetMoves: GivenUp = { end: 'ReplicationWentOn', detail: 'the offset of the paused secondary goes on moving' };
+/**
+ * While the replication link is up, the health checks treat a moving offset as arriving data, so no run would ever
+ * promote.
+ */
+const offsetMoves: GivenUp = {
+  end: 'ReplicationWentOn',
+  detail: 'the replication offset of the paused secondary keeps advancing',
+};
 
 /** The secondary counts as stopped once the plug is overdue. */
 const withOffset = (
@@ -182,27 +200,31 @@ const withOffset = (
     : { ...secondary, isOffsetStill: offset === stoppedAtOffset };
 };
 
-/** Whether the game day has given up, and no run can call any more. `now` is the time before this round's reads. */
+/**
+ * Whether the game day has aborted and no run can still request a promotion. `now` is the time before this round's
+ * reads.
+ */
 export const isDrained = (held: HeldOutage, now: number): boolean =>
   held.givenUp !== undefined && promotionSince(held) === undefined && now >= held.secondary.pausedUntil + drainMs;
 
 interface LastLook {
   readonly isJournalRead: boolean;
-  /** The status of the Global Datastore. Undefined if ElastiCache's API did not answer. */
+  /** The Global Datastore's status. Undefined if the ElastiCache API did not respond. */
   readonly status: string | undefined;
   readonly freezeSeconds: number;
   readonly now: number;
 }
 
 /**
- * Whether a drained outage may end. A source that is silent does not say that nothing was called, and a promotion in
- * the console shows only in the status. In doubt, writes wait as long as for a promotion, and then nothing is proven.
+ * Decides whether a drained outage may end. An unresponsive source does not prove that no promotion was requested, and
+ * a promotion from the console shows only in the status. When uncertain, writes stay paused for as long as they would
+ * for a promotion, and the result is then unproven.
  */
 export const afterDrain = (held: HeldOutage, look: LastLook): HeldOutage | undefined => {
   const { isJournalRead, status, freezeSeconds, now } = look;
   if (status === undefined ? isJournalRead : status !== 'modifying') return held;
   if (now < held.secondary.pausedUntil + drainMs + freezeSeconds * 1000) return undefined;
-  return { ...held, fence: { broken: 'a promotion may be under way', ...held.fence } };
+  return { ...held, fence: { broken: 'a promotion may be in progress', ...held.fence } };
 };
 
 interface Progress {
@@ -213,8 +235,8 @@ interface Progress {
 }
 
 /**
- * Whether the pause of the primary has done its work in a promotion. As in a switchover, writes wait for at most
- * `freeze` while nothing is promoted. Afterwards, a write of the old primary would be lost.
+ * Whether the primary's pause is no longer needed for a promotion. As in a switchover, writes wait for at most `freeze`
+ * while nothing has been promoted. After the promotion, any write to the old primary would be lost.
  */
 export const isPromotionOver = (held: HeldOutage, { policy, isJournalRead, hasRunEnded, now }: Progress): boolean => {
   const { fence, secondary, call } = held;
@@ -226,8 +248,8 @@ export const isPromotionOver = (held: HeldOutage, { policy, isJournalRead, hasRu
 };
 
 /**
- * The result of an outage that is over. The primary counts as moved, and goes home again, only if nothing speaks for a
- * real outage: the old primary stayed paused until it was a replica, and its last write is on the new primary.
+ * Returns the result of a finished outage. The primary counts as moved, and is failed back, only if nothing suggests a
+ * real outage: the old primary stayed paused until it became a replica, and its last write is on the new primary.
  */
 export const moveOfOutage = (held: HeldOutage): Move => {
   const { fence, secondary, call, promotingSince, givenUp } = held;
@@ -239,9 +261,9 @@ export const moveOfOutage = (held: HeldOutage): Move => {
   }
   const unmoved = { ...over, isMoved: false, isLossless: false };
   if (!call)
-    return { ...unmoved, end: 'PromotedByOthers', detail: 'the secondary was promoted, and no call of a run is known' };
+    return { ...unmoved, end: 'PromotedByOthers', detail: 'the secondary was promoted, but not by any known run' };
   if (call.publishedAt === undefined)
-    return { ...unmoved, end: 'NotPublished', detail: 'the promotion was called, and was not published in time' };
+    return { ...unmoved, end: 'NotPublished', detail: 'the promotion was requested but not published in time' };
   const doubt = whyUnproven(held);
   const outageMs = Date.parse(call.publishedAt) - Date.parse(fence.raisedAt);
   return doubt === undefined
@@ -254,5 +276,5 @@ const whyUnproven = ({ fence, secondary }: HeldOutage): string | undefined => {
   if (fence.demotedAt === undefined) return 'the old primary did not become a replica';
   return secondary.isPromoted && secondary.isMarked
     ? undefined
-    : 'the last write of the old primary was not found on the new one';
+    : 'the last write to the old primary was not found on the new one';
 };

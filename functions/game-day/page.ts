@@ -12,7 +12,10 @@ interface GameDayPageInput {
   readonly region: Region;
 }
 
-/** The result of a game day. If the primary is not in its home Region, the page has the request that moves it there. */
+/**
+ * The page for a game day's result. If the primary is not in its home Region, the page includes the request to fail
+ * back.
+ */
 export const gameDayPage = ({ report, state, region }: GameDayPageInput): Page => {
   const { datastore, verdict, reason, criteria, primary } = report;
   const { day } = state;
@@ -34,7 +37,7 @@ export const gameDayPage = ({ report, state, region }: GameDayPageInput): Page =
       : [
           {
             ...homeRequest(day),
-            why: `To move the primary home, once ${day.home} is healthy and no run is at work`,
+            why: `To fail back, once ${day.home} is healthy and no run is in progress`,
             condition: 'once',
           },
         ],
@@ -46,42 +49,45 @@ export const gameDayPage = ({ report, state, region }: GameDayPageInput): Page =
   };
 };
 
-/** Somebody else has moved the primary, and that move has its own pages. Only a fault before it needs people. */
+/** Someone else moved the primary, and that move has its own pages. Only a failure before it needs attention. */
 const overtaken = ({ criteria }: GameDayReport): Partial<Page> => {
   const wakes = criteria.some(({ passed }) => !passed);
   return {
-    clients: { state: 'unchecked', detail: 'the game day has ended early, and moves nothing more' },
-    todo: wakes ? repair : 'Hold the game day again when it suits you.',
+    clients: { state: 'unchecked', detail: 'the game day ended early and will not make any further changes' },
+    todo: wakes ? repair : 'Run the game day again when convenient.',
     wakes,
   };
 };
 
-const repair = 'Repair what failed, as listed below. A real failover may have the same problem.';
+const repair = 'Fix the failures listed below. A real failover may have the same problem.';
 
 /**
- * Whether the first move may still take the primary away from home. Either its end was not seen, or `MoveAway` failed
- * and does not know whether it started a run.
+ * Whether the first move may still take the primary away from the home Region. Either its end was not observed, or
+ * `MoveAway` failed and may or may not have started a run.
  */
 const mayLeave = ({ alarm, movedAway, error }: GameDayState): boolean =>
   movedAway ? !movedAway.isOver || movedAway.end === 'NotPublished' : alarm?.isOver === true && error !== undefined;
 
-/** What a move left undone, or why it did not succeed. A run that failed may still have moved the primary. */
+/**
+ * Lists the steps that a move did not complete, or the reason that it failed. A failed run may still have moved the
+ * primary.
+ */
 const whatWentWrong = ({ day, movedAway, movedHome }: GameDayState): readonly string[] =>
   [
     { to: day.away, move: movedAway },
     { to: day.home, move: movedHome },
   ].flatMap(({ to, move }) =>
     move?.detail === undefined || move.isMoved || move.end
-      ? (move?.degraded ?? []).map((each) => ended(`In the move to ${to}, ${each}`))
+      ? (move?.degraded ?? []).map((each) => ended(`During the move to ${to}, ${each}`))
       : [ended(`The move to ${to} did not succeed: ${move.detail}`)],
   );
 
-/** How long a successful write proves that clients are served. */
+/** How long a successful write counts as proof that clients can write. */
 const writeCountsForMs = 2 * minuteMs;
 
 /**
- * Whether clients are served, according to the last test write of the game day. This write may be hours old, because
- * the move home can take that long.
+ * Determines whether clients can write from the game day's last test write. That write may be hours old, because the
+ * failback can take that long.
  */
 const clientsOf = (
   state: GameDayState,
@@ -92,25 +98,28 @@ const clientsOf = (
   const unknown = (detail: string): Verdict => ({ state: 'unknown', detail });
   const unchecked = (detail: string): Verdict => ({ state: 'unchecked', detail });
   if (day.hasServices && movedAway?.isMoved && rollout?.followedMs === undefined)
-    return unknown(rollout?.detail ?? 'the ECS services were not seen to follow');
+    return unknown(rollout?.detail ?? 'the ECS services were not confirmed to have picked up the new endpoint');
   if (movedHome?.isMoved && primary === day.home) return servedAfter(movedHome, `${day.home} is the primary again`);
   if (movedHome?.isOver === false)
-    return unknown(`a run may still move the primary to ${day.home}, and writes wait while it does`);
+    return unknown(`a run may still move the primary to ${day.home}, and writes are paused while it does`);
   if (soak?.alarm !== undefined)
     return unknown(`the last check, with ${day.away} as the primary, found that ${soak.alarm}`);
   const isRecent = soak !== undefined && Date.parse(closedAt) - Date.parse(soak.until) < writeCountsForMs;
   if (soak && soak.failed === 0 && isRecent && primary === day.away)
-    return servedAfter(movedAway, `${day.away} is the primary, and took the last write`);
-  if (soak && soak.failed === 0) return { state: 'earlier', when: 'Before the move home', writer: day.away };
+    return servedAfter(movedAway, `${day.away} is the primary and accepted the last test write`);
+  if (soak && soak.failed === 0) return { state: 'earlier', when: 'Before the failback', writer: day.away };
   if (soak) return unknown(`${soak.failed} of ${soak.writes} writes failed while ${day.away} was the primary`);
   if (mayLeave(state)) return unchecked(`a run may still move the primary to ${day.away}`);
-  if (movedAway?.isMoved) return unchecked(`no test write followed the move to ${day.away}`);
+  if (movedAway?.isMoved) return unchecked(`no test write was made after the move to ${day.away}`);
   return unchecked(
     movedAway ? `the move to ${day.away} did not succeed` : 'the primary was not moved, and nothing was changed',
   );
 };
 
-/** A game day has waited for the services. It writes only through the parameter, and knows of DNS what the move reported. */
+/**
+ * A game day has already waited for the services. It writes only through the parameter, so for DNS it relies on what
+ * the move reported.
+ */
 const servedAfter = (move: Move | undefined, detail: string): Verdict => ({
   state: 'served',
   detail,
@@ -121,19 +130,19 @@ const unsureRecord: Group = {
   kind: 'dns',
   name: 'the DNS record',
   state: 'unknown',
-  why: 'the move left something undone',
+  why: 'the move did not complete every step',
 };
 
 const todoOf = ({ verdict }: GameDayReport, isHome: boolean): string | undefined => {
-  if (verdict === 'held') return 'The game day did not start. Remove the cause below, and start it again.';
+  if (verdict === 'held') return 'The game day did not start. Fix the cause below and start it again.';
   if (!isHome)
     return 'Find out why the primary is not back in its home Region. Then move it there with the command below.';
   return verdict === 'failed' ? repair : undefined;
 };
 
-/** The switchover that ends a game day which left the primary away. */
+/** The switchover that fails back after a game day has left the primary outside its home Region. */
 export const homeRequest = ({ datastore, home }: GameDayState['day']): PageRequest => ({
-  why: 'To move the primary home',
+  why: 'To fail back to the home Region',
   region: home,
   input: { datastore, mode: 'switchover', reason: 'home after a game day' },
 });

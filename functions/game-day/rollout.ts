@@ -9,21 +9,24 @@ import { lineOf, type RegionServices, statesIn } from '../restart/service-state.
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
 
-/** A game day and the ECS services of its datastore. Each move restarts them. */
+/** Tracks a datastore's ECS services during a game day. Each move restarts them. */
 
-/** A Region needs some minutes to copy a host, and `Restart` then calls a rollout stalled. */
+/**
+ * Allows a few minutes for a Region to copy the new host, plus the time after which `Restart` reports a rollout as
+ * stalled.
+ */
 export const maxRolloutMs = stallMs + 5 * minuteMs;
-/** A call of ECS is repeated, and a parameter is copied, within this time. */
+/** Within this time, an ECS call is retried and a parameter is copied. */
 const patienceMs = 2 * minuteMs;
 
 interface Facts {
   readonly regions: readonly RegionServices[];
-  /** The parameter of the highest epoch. */
+  /** The parameter with the highest epoch. */
   readonly published: PublishedEndpoint | undefined;
   readonly now: Date;
 }
 
-/** Why the services would not follow a move now. */
+/** Returns the reason that the services would not pick up a new endpoint now. */
 export const whyServicesUnready = (facts: Facts): string | undefined => {
   const open = statesIn(facts).find((each) => !hasHost(each));
   if (open) return `the ECS service ${lineOf(open)}`;
@@ -36,7 +39,10 @@ export const whyServicesUnready = (facts: Facts): string | undefined => {
   return first;
 };
 
-/** The wait for the services after the primary has moved `to` a Region. A stuck one ends it, so that clients get home. */
+/**
+ * Tracks the wait for the services after the primary has moved to the Region `to`. A stuck service ends the wait, so
+ * that the failback can proceed.
+ */
 export const rolloutAfter = (
   before: Rollout | undefined,
   { to, ...facts }: Facts & { readonly to: Region },
@@ -49,7 +55,7 @@ export const rolloutAfter = (
     return {
       isOver: waitedMs >= patienceMs,
       since,
-      detail: `the parameter names ${published.primaryRegion}, not ${to}`,
+      detail: `the parameter points to ${published.primaryRegion}, not ${to}`,
     };
 
   const open = statesIn(facts).filter((each) => !hasHost(each));

@@ -7,18 +7,24 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
 import type { ClientAlarm } from '../state/observation.ts';
 
-/** CloudWatch gets and evaluates the data of a period within this time after its end. */
+/** CloudWatch receives and evaluates a period's data within this time after the period ends. */
 const evaluationMs = 2 * minuteMs;
-/** An alarm whose data says nothing has this many periods to recover from the move. */
+/** An alarm with inconclusive data gets this many periods to recover from the move. */
 const recoveryPeriods = 5;
 
 interface Times {
-  /** When clients had found the new primary. They waited for the move, and that may raise their alarms for a while. */
+  /**
+   * When clients picked up the new primary. They had to wait during the move, which may keep their alarms firing for a
+   * while.
+   */
   readonly followedAt: number;
   readonly now: number;
 }
 
-/** The name of a client alarm that shows trouble after the move. The pause of the move itself does not count. */
+/**
+ * Returns the name of a client alarm that indicates a problem after the move. The move's own write pause does not
+ * count.
+ */
 export const alarmAfterMove = (alarms: readonly ClientAlarm[], times: Times): string | undefined =>
   alarms
     .map(({ alarm, children }) => ({ view: valueIfAnswered(alarm), parts: valueIfAnswered(children) ?? [] }))
@@ -35,7 +41,10 @@ const isAfterMove = (alarm: AlarmView, { followedAt, now }: Times): boolean => {
   return !isRecovering && now - followedAt >= recoveryPeriods * periodSeconds * 1000 + evaluationMs;
 };
 
-/** The Region to which a person or a failover has moved the primary since the move away, by the parameter of `away`. */
+/**
+ * Returns the Region that an operator or a failover has moved the primary to since the move away, according to the
+ * parameter in `away`.
+ */
 export const movedOnTo = (
   { away }: Pick<GameDay, 'away'>,
   parameter: Pick<PublishedEndpoint, 'primaryRegion'> | undefined,

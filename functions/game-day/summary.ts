@@ -1,12 +1,12 @@
 import type { GameDayReport } from '../contract/game-day.ts';
 
-/** What became of a game day, in one sentence. */
+/** Summarises a game day's outcome in one sentence. */
 export const gameDaySummary = ({ datastore, verdict, primary }: GameDayReport): string => {
   const where = primary === undefined ? '' : `, and the primary is in ${primary}`;
   return {
-    passed: `The game day of ${datastore} passed${where}.`,
-    failed: `The game day of ${datastore} did not pass${where}.`,
-    held: `The game day of ${datastore} did not begin, and changed nothing.`,
-    planned: `Dry run: the game day of ${datastore} would begin now.`,
+    passed: `The game day for ${datastore} passed${where}.`,
+    failed: `The game day for ${datastore} did not pass${where}.`,
+    held: `The game day for ${datastore} did not start, and nothing was changed.`,
+    planned: `Dry run: the game day for ${datastore} would start now.`,
   }[verdict];
 };

@@ -10,7 +10,7 @@ import { maxRolloutMs } from './rollout.ts';
 /** How long forced alarms may take to reach `ReceiveAlarm`. CloudWatch evaluates alarms every minute. */
 export const alarmPathMs = 5 * minuteMs;
 
-/** The keys of the rehearsals in which a game day succeeded. */
+/** Returns the keys of the rehearsals that a game day passed. */
 export const rehearsalsPassed = ({ verdict }: GameDayReport, { alarm }: GameDayState): readonly string[] => [
   ...(verdict === 'passed' ? [rehearsed.gameDay] : []),
   ...(alarm?.passedMs !== undefined ? [rehearsed.alarm] : []),
@@ -42,7 +42,7 @@ const moved = (name: string, move: Move | undefined): readonly Criterion[] => {
       value: isLossless === undefined ? undefined : loss,
       passed: isLossless === true,
     },
-    // A real failover would leave the same undone, such as the change of the DNS record.
+    // A real failover would leave the same steps incomplete, such as the DNS record update.
     ...(degraded
       ? [
           {
@@ -56,12 +56,12 @@ const moved = (name: string, move: Move | undefined): readonly Criterion[] => {
   ];
 };
 
-/** What `JudgeGameDay` reads, and the settings that it judges by. */
+/** The facts that `JudgeGameDay` reads, and the settings that it evaluates them against. */
 export interface VerdictFacts {
   readonly criteria: Criteria;
   readonly policy: Pick<Datastore['policy'], 'persistence' | 'cooldown'>;
   readonly primary: Region | undefined;
-  /** Whether a person has acknowledged the failover of the game day's outage. */
+  /** Whether an operator has acknowledged the failover in the game day's outage. */
   readonly isAcknowledged?: boolean;
   readonly closedAt: string;
 }
@@ -83,7 +83,7 @@ const wayAway = (state: GameDayState, facts: VerdictFacts): readonly Criterion[]
   ];
 };
 
-/** The criteria of a game day that began. A criterion that could not be measured has not passed. */
+/** Evaluates the criteria of a game day that started. A criterion that could not be measured fails. */
 const judge = (state: GameDayState, facts: VerdictFacts): readonly Criterion[] => [
   ...wayAway(state, facts),
   ...followed('away', state),
@@ -116,7 +116,9 @@ const wayHome = ({ day, soak, movedHome }: GameDayState, { criteria, primary }: 
   },
 ];
 
-/** The state of a game day whose `OpenGameDay` failed: the game day did not begin, and nothing was changed. */
+/**
+ * Builds the state for a game day whose `OpenGameDay` step failed. The game day did not start, and nothing was changed.
+ */
 export const unopened = (
   { state: { datastore, error }, execution }: UnopenedGameDay,
   { home, away }: Pick<GameDayState['day'], 'home' | 'away'>,
@@ -126,7 +128,7 @@ export const unopened = (
   return { day: { datastore, home, away, execution, openedAt: startedAt, endsAt: startedAt, held } };
 };
 
-/** The report on a finished game day. Pure. */
+/** Builds the report for a finished game day. Pure. */
 export const reportOf = (state: GameDayState, facts: VerdictFacts): GameDayReport => {
   const { day, movedAway, movedHome, error } = state;
   const outage = outageReportOf(state, facts);
@@ -141,13 +143,13 @@ export const reportOf = (state: GameDayState, facts: VerdictFacts): GameDayRepor
     ...(outage && { outage }),
   };
   if (day.held !== undefined) return { ...base, verdict: 'held', reason: day.held, criteria: [] };
-  if (day.dryRun) return { ...base, verdict: 'planned', reason: 'it would begin now', criteria: [] };
+  if (day.dryRun) return { ...base, verdict: 'planned', reason: 'it would start now', criteria: [] };
   const criteria = criteriaOf(judge(state, facts));
   const during = state.soak?.isOver ? `during the move to ${day.home}: ` : '';
   if (error) return { ...base, verdict: 'failed', reason: `${during}${describeCaught(error)}`, criteria };
-  // Nothing after such an outage was tried, so the other criteria say nothing.
+  // Nothing was attempted after such an outage, so the other criteria are meaningless.
   if (outage && movedAway?.detail !== undefined) {
-    const reason = `${isUnplayed(outage) ? 'the outage could not be played: ' : ''}${movedAway.detail}`;
+    const reason = `${isUnplayed(outage) ? 'the outage could not be simulated: ' : ''}${movedAway.detail}`;
     return { ...base, verdict: 'failed', reason, criteria: [] };
   }
   if (movedHome?.end)
@@ -158,6 +160,6 @@ export const reportOf = (state: GameDayState, facts: VerdictFacts): GameDayRepor
     : { ...base, verdict: 'passed', reason: 'every criterion was met', criteria };
 };
 
-/** Leaves out the values that were not measured. */
+/** Omits the values that were not measured. */
 const criteriaOf = (judged: readonly Criterion[]): Criterion[] =>
   judged.map(({ value, ...rest }) => ({ ...rest, ...(value !== undefined && { value }) }));

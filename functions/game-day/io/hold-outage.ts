@@ -36,17 +36,18 @@ import {
 
 export type OutagePorts = FencePorts & Pick<Ports, 'journal' | 'parameters' | 'rehearsal' | 'topology'>;
 
-/** The datastore of a game day with an outage. */
+/** The datastore in a game day that simulates an outage. */
 export type Rehearsed = Subject & { readonly day: GameDay };
 
 /**
- * Pauses the primary, then the secondary once the primary's last write is there, and then writes the plug. In any other
- * order, a promotion could lose acknowledged writes. Throws `PlanChanged` if nothing stays paused.
+ * Pauses the primary, pauses the secondary once it has the primary's last write, and then writes the plug (the write at
+ * which the paused secondary stops replicating). In any other order, a promotion could lose acknowledged writes. Throws
+ * `PlanChanged` if nothing remains paused.
  */
 export const beginOutage = async (ports: OutagePorts, subject: Rehearsed & FenceSubject): Promise<HeldOutage> => {
   const { clock } = ports;
   const ends = endsOf(subject);
-  if (!ends) throw new PlanChanged('it is not known where the caches are reached');
+  if (!ends) throw new PlanChanged('the cache endpoints are unknown');
   const mark = `${subject.day.execution.id}/${clock.now().getTime()}`;
   const raised = await raiseFence(ports, { observation: subject, mark });
   const pausedUntil = secondaryLeaseEnd(raised);
@@ -66,7 +67,7 @@ export const beginOutage = async (ports: OutagePorts, subject: Rehearsed & Fence
   return begun(fence, fence.broken);
 };
 
-/** One round: renews the primary's pause, reads the journal, and then holds or releases the secondary. */
+/** Runs one round: renews the primary's pause, reads the journal, and then holds or releases the secondary. */
 export const continueOutage = async (given: OutagePorts, subject: Rehearsed, before: HeldOutage): Promise<Move> => {
   const ports = withSecondAttempts(given);
   const { clock } = ports;
@@ -103,19 +104,19 @@ export const underWay = (held: HeldOutage): Move => ({
   held,
 });
 
-/** A slow service must not keep the next renewal from coming within the lease. */
+/** A slow service must not delay the next renewal beyond the lease. */
 const maxReadMs = 2000;
 
-/** The result, or undefined after a failure or `maxReadMs`. The next round tries again. */
+/** Returns the result, or undefined after a failure or `maxReadMs`. The next round retries. */
 const inTime = async <T>({ clock }: OutagePorts, work: () => Promise<T>): Promise<T | undefined> =>
   (await Promise.race([attemptOrUnknown(work).then(valueIfAnswered), clock.sleep(maxReadMs)])) ?? undefined;
 
-/** `FenceCache` answers within this time, unless it starts cold or has many shards. */
+/** `FenceCache` responds within this time, except on a cold start or with many shards. */
 const secondAttemptMs = 2000;
 
 /**
- * Ports whose `fence` is sent again if it fails or is slow. The first answer counts. The timeout of one lost request
- * would use up most of a lease, and every act of a round may be repeated.
+ * Returns ports that resend a `fence` request if it fails or is slow, and use the first response. Waiting for one lost
+ * request to time out would use up most of a lease, and every action in a round is idempotent.
  */
 const withSecondAttempts = (ports: OutagePorts): OutagePorts => {
   const fence: Ports['functions']['fence'] = async (region, request) => {
@@ -148,10 +149,10 @@ const onSecondary = async (ports: OutagePorts, subject: Rehearsed, held: HeldOut
   return afterSecondary(held, { act, result, now: ports.clock.now().getTime() });
 };
 
-/** Lets the pages of this Region say that a game day causes the outage. */
+/** Records the pause, so that this Region's pages can attribute the outage to the game day. */
 const notePause = (ports: OutagePorts, { name, day, datastore }: Rehearsed, held: HeldOutage): Promise<unknown> => {
   const { fence, call } = held;
-  // Clients wait for the publication, also if the old primary is a replica before.
+  // Clients wait until the publication, even if the old primary becomes a replica earlier.
   const until = (fence.demotedAt && call?.publishedAt) ?? fence.loweredAt ?? new Date(fence.until).toISOString();
   const limit = new Date(Date.parse(fence.raisedAt) + limitOf(datastore) * 1000).toISOString();
   const pause = {

@@ -25,8 +25,8 @@ interface Wanted {
 }
 
 /**
- * Starts a switchover in the Region that takes over, or reads its result. If the switchover held for a reason that may
- * pass, it is started again under a new name. May be retried, because an execution's name starts only one execution.
+ * Starts a switchover in the target Region, or reads its result. If the switchover was held for a transient reason, it
+ * is restarted under a new name. Safe to retry, because each execution name starts only one execution.
  */
 export const movePrimary = async (ports: MovePorts, wanted: Wanted): Promise<Move> => {
   const { clock, rehearsal } = ports;
@@ -35,7 +35,7 @@ export const movePrimary = async (ports: MovePorts, wanted: Wanted): Promise<Mov
     return {
       ...(before ?? { execution: '', attempt: 0 }),
       isOver: true,
-      detail: `the game day was over at ${timeOf(day.endsAt)}`,
+      detail: `the game day reached its time limit at ${timeOf(day.endsAt)}`,
     };
   const end = before?.execution ? await rehearsal.endOf(before.execution) : undefined;
   if (before?.execution && !end) return before;
