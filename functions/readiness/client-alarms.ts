@@ -3,14 +3,15 @@ import type { ClientAlarm } from '../state/observation.ts';
 import type { AlarmView } from '../views.ts';
 
 /**
- * Why a client alarm could not confirm an outage, by the rules of decision/client-alarms.ts. Undefined if it could, or if
- * its Region gave no answer. `mayLackData`: clients may not have sent their first values yet.
+ * Returns the reason that a client alarm could not confirm an outage under the rules in decision/client-alarms.ts.
+ * Undefined if it could, or if its Region did not respond. `mayLackData` means that clients may not have sent their
+ * first data points yet.
  */
 export const whyUnusable = (
   { alarm, children }: ClientAlarm,
   { name, mayLackData }: { readonly name: string; readonly mayLackData: boolean },
 ): string | undefined => {
-  // A throttled call is refused as well, but says nothing about the alarm.
+  // A throttled call is also rejected, but says nothing about the alarm.
   for (const read of [alarm, children])
     if (read?.outcome === 'refused' && isDenial(read.code)) return `${name}: ${read.detail}`;
   if (alarm.outcome !== 'answered') return undefined;
@@ -22,8 +23,8 @@ export const whyUnusable = (
   if (!sources) return undefined;
   const verifiable = sources.filter(({ kind, isUnverifiable }) => kind === 'metric' && !isUnverifiable);
   if (verifiable.length === 0)
-    return `${name} ${isComposite ? 'names' : 'is'} no alarm that compares a metric with a fixed threshold`;
-  return !mayLackData && verifiable.every(lacksData) ? `${name} gets no data` : undefined;
+    return `${name} ${isComposite ? 'does not include' : 'is not'} an alarm that compares a metric with a fixed threshold`;
+  return !mayLackData && verifiable.every(lacksData) ? `${name} is not receiving data` : undefined;
 };
 
 /** An alarm that is OK without data may watch a metric that clients send only when they fail. */

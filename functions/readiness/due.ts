@@ -6,13 +6,14 @@ import type { Observation } from '../state/observation.ts';
 import { publishedHere } from '../state/published-parameter.ts';
 import { doAllAnswer } from '../state/roles.ts';
 
-/** Route 53's control plane accepts only five calls per second for the whole account, so the checks are rare. */
+/** The Route 53 control plane allows only five calls per second per account, so the checks run infrequently. */
 const checkEveryMs = hourMs;
 const checkSoonMs = 5 * minuteMs;
 
 /**
- * Which checks of readiness a pass makes. A move changes what every Region needs, so each checks at once, and again when
- * the move has settled. Until then other runs may need all of Route 53's quota, and no pass may wait for a lost Region.
+ * Returns the readiness checks that are due in a pass. A cutover changes what every Region needs, so each Region checks
+ * immediately and again once the cutover has settled. Until then, other runs may need the whole Route 53 quota, and a
+ * pass must not wait for a lost Region.
  */
 export const checksDue = (
   observation: Observation,
@@ -26,7 +27,7 @@ export const checksDue = (
   return checkedAt < settledAt || readAt - checkedAt >= (isObstructed ? checkSoonMs : checkEveryMs) ? 'all' : 'cheap';
 };
 
-/** Only the promoted Region has the intent. The others read the time from the epoch, unless that lies in the future. */
+/** Only the promoted Region has the intent. The others derive the time from the epoch, unless that is in the future. */
 const lastMoveAt = (observation: Observation): number => {
   const { incident, readAt } = observation;
   const epoch = publishedHere(observation)?.epoch;

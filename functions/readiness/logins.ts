@@ -7,8 +7,9 @@ import { publishedHere } from '../state/published-parameter.ts';
 import { doAllAnswer } from '../state/roles.ts';
 
 /**
- * Whether the primary refuses a login that the cache here accepts. ElastiCache shows no password, so only the test write
- * can tell. An IAM token is signed for each cache, so its refusal says nothing about the login of clients.
+ * Whether the primary rejects credentials that the local cache accepts. ElastiCache never reveals a password, so only a
+ * test write can show this. An IAM token is signed per cache, so a rejected token says nothing about clients'
+ * credentials.
  */
 export const doLoginsDiffer = ({ touch, datastore: { access } }: Observation): boolean => {
   const { local, remote } = valueIfAnswered(touch) ?? {};
@@ -17,12 +18,12 @@ export const doLoginsDiffer = ({ touch, datastore: { access } }: Observation): b
   return !isSigned && isRefusedThere && local?.reach === 'alive' && ownLoginRefusal(touch) === undefined;
 };
 
-/** The finding ends with a test write that passes. A promoted Region keeps it until a standby can compare again. */
+/** A successful test write resolves the finding. A promoted Region keeps it until a standby can compare again. */
 export const loginFindings = (observation: Observation, known: readonly Obstacle[]): readonly Obstacle[] => {
   const { here, touch } = observation;
   const primary = publishedHere(observation)?.primaryRegion;
   if (doLoginsDiffer(observation))
-    return [{ reason: 'LoginsDiffer', detail: `the cache in ${primary} ${refusesLogin} that works in ${here}` }];
+    return [{ reason: 'LoginsDiffer', detail: `the cache in ${primary} ${refusesLogin} accepted in ${here}` }];
   const isOver = primary === here ? doAllAnswer(observation) : valueIfAnswered(touch)?.remote?.wrote;
   return isOver ? [] : known.filter(({ reason }) => reason === 'LoginsDiffer');
 };

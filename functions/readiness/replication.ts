@@ -18,20 +18,20 @@ const reasons: readonly string[] = [
   'ReplicationBehind',
 ] satisfies ProblemName[];
 
-/** Whether the problem is that a standby lacks the primary's newest writes. */
+/** Whether the problem is that a standby is missing the primary's latest writes. */
 export const isOfReplication = ({ reason }: Pick<Obstacle, 'reason'>): boolean => reasons.includes(reason);
 
 interface Beside {
-  /** The obstacles of the last pass. */
+  /** The findings from the last pass. */
   readonly known: readonly Obstacle[];
-  /** The primary's shards, as far as they were read. */
+  /** The primary's shards, if they were read. */
   readonly ofPrimary: readonly ShardReading[];
 }
 
 /**
- * Whether every shard has the primary's newest writes: at most one finding. Replication that stalls, loads a full copy
- * and catches up is one problem, and wakes people once. So a finding keeps its first name, and ends only when every shard
- * is seen to be up to date.
+ * Checks that every shard has the primary's latest writes, and returns at most one finding. Replication that stalls,
+ * does a full resync and then catches up is a single problem and should open a single incident. A finding therefore
+ * keeps its original name, and is resolved only when every shard is confirmed to be up to date.
  */
 export const replicationFindings = (observation: Observation, { known, ofPrimary }: Beside): readonly Obstacle[] => {
   const { here, probe, touch } = observation;
@@ -45,7 +45,10 @@ export const replicationFindings = (observation: Observation, { known, ofPrimary
   return isRead && shards.every(({ heartbeat }) => heartbeat) ? [] : before;
 };
 
-/** Whether a shard would be behind if the primary had just written a heartbeat. Only then is it worth a call to read that. */
+/**
+ * Whether a shard would be behind if the primary had just written a heartbeat. Only then is it worth a call to read the
+ * primary's heartbeat.
+ */
 export const seemsBehind = (observation: Observation): boolean =>
   localShards(observation.touch).some(
     (own) => lagMs(observation, { own, newestAt: observation.readAt }) > limitMs(observation),
@@ -57,14 +60,16 @@ export const since = (at: number): string => `since ${dateOf(at)}`;
 
 const primaryOf = (observation: Observation): string => highestPublished(observation)?.primaryRegion ?? 'the primary';
 
-/** A node that loads shows no heartbeat, and its offset proves nothing. */
+/** A node that is loading has no heartbeat, and its offset proves nothing. */
 const loading = ({ here, readAt, touch }: Observation, probe: ProbeMemory): Finding | undefined => {
   const late = loadingShards(touch, probe).filter(({ heartbeatMovedAt = 0 }) => readAt - heartbeatMovedAt >= lateMs);
   const detail = `the cache in ${here} is still loading its data`;
   return late.length > 0 ? { reason: 'ReplicationStopped', detail } : undefined;
 };
 
-/** Shards that stop together may be seen to stop a check apart, so a single one counts only after twice the time. */
+/**
+ * Shards that stop together may be detected one check apart, so a single shard counts only after twice the usual time.
+ */
 const stopped = (observation: Observation, probe: ProbeMemory): Finding | undefined => {
   const { here, readAt } = observation;
   const nothing = `${here} has received nothing from ${primaryOf(observation)}`;
@@ -92,15 +97,17 @@ const behind = (observation: Observation, ofPrimary: readonly ShardReading[]): F
   if (late.length === 0) return undefined;
   const lag = durationOf(Math.max(...late.map(({ ms }) => ms)));
   const where = late.length < all.length ? ` ${onShards(late)}` : '';
-  const detail = `${here} is about ${lag} behind ${primaryOf(observation)}${where}, and lossLimit is ${lossLimit} s`;
+  const detail = `${here} is about ${lag} behind ${primaryOf(observation)}${where}, but lossLimit is ${lossLimit} s`;
   return { reason: 'ReplicationBehind', detail };
 };
 
 /**
- * How old a shard's heartbeat was when data last arrived. A heartbeat also looks old if the two clocks differ, or if the
- * primary's `Probe` has stopped. The primary's own heartbeat, of `newestAt`, rules out both: one clock has dated the two.
+ * Returns the age of a shard's heartbeat when data last arrived. A heartbeat also looks old if the clocks differ or the
+ * primary's `Probe` has stopped. Comparing it with the primary's own heartbeat (`newestAt`) rules out both, because the
+ * same clock produced both timestamps.
  *
- * Without that one, nothing shows that a newer heartbeat was written. Then only its age on arrival is lag.
+ * Without the primary's heartbeat, there is no evidence that a newer one was written, so only the age on arrival counts
+ * as lag.
  */
 const lagMs = (
   { probe, readAt, datastore }: Observation,
@@ -116,7 +123,7 @@ const lagMs = (
 const onShards = (shards: readonly { readonly shard: string }[]): string =>
   `on shard ${shards.map(({ shard }) => shard).join(', ')}`;
 
-/** Undefined if none of the shards ever received anything. */
+/** Undefined if none of the shards has ever received anything. */
 const silentSince = (shards: readonly ShardMemory[]): number | undefined => {
   const moved = shards.map(shardMovedAt).filter((at) => at > 0);
   return moved.length > 0 ? Math.min(...moved) : undefined;

@@ -13,7 +13,7 @@ import { since } from '../replication.ts';
 import type { ReadinessCheck, ReadinessInput, ReadinessPorts } from './check.ts';
 import { finding, isStandby, publishedForMs } from './check.ts';
 
-/** Whether this Region's own cache could serve all clients, judged by what was read already. */
+/** Checks whether this Region's cache could serve all clients, using only data that was already read. */
 export const checkCaches: ReadinessCheck = async (_, input) => [
   ...size(input),
   ...redundancy(input),
@@ -25,26 +25,26 @@ export const checkCaches: ReadinessCheck = async (_, input) => [
 export const checkLogins: ReadinessCheck = async (_, { observation, memory }) =>
   loginFindings(observation, memory?.obstacles ?? []);
 
-/** Longer than an ordinary change takes. To scale out a large cache may take hours. */
+/** Longer than a normal change takes. Scaling out a large cache can take hours. */
 const longChangeMs = 6 * hourMs;
 
-/** While ElastiCache reports a change, an automatic run asks people instead of promoting. */
+/** While ElastiCache reports a change in progress, an automatic run requests approval instead of promoting. */
 export const checkChange: ReadinessCheck = async (_, input) => {
   const { here, groups, automation, readAt } = input.observation;
   const { status = 'available' } = valueIfAnswered(groups.get(here)) ?? {};
   const changingSince = input.memory?.changingSince ?? readAt;
   if (status === 'available' || readAt - changingSince < longChangeMs) return [];
   if (automation !== 'auto' || !isStandby(input)) return [];
-  const detail = `the datastore is ${status} ${since(changingSince)}: until that ends, ${here} asks for approval before it takes over`;
+  const detail = `the datastore has been ${status} ${since(changingSince)}. Until that ends, ${here} will request approval before it takes over`;
   return finding('ChangeInProgress', detail);
 };
 
-/** Each shard costs `TouchCache` a connection, and a function has only the CPU that its memory buys. */
+/** `TouchCache` opens one connection per shard, and a function's CPU depends on its memory. */
 const size = ({ observation: { here, datastore, member, touch } }: ReadinessInput): readonly Finding[] => {
   const shards = valueIfAnswered(member)?.shards.length ?? valueIfAnswered(touch)?.local?.shards.length ?? 0;
   const functions = `the functions in ${here} have ${memoryInForce(datastore)} MB`;
   if (wasTooSlow({ touch }))
-    return finding('CacheTooLarge', `${functions}, and did not get through ${shards} shards in time`);
+    return finding('CacheTooLarge', `${functions} and could not check ${shards} shards in time`);
   return lacksMemory(datastore, shards) ? finding('ManyShards', `${functions} for ${shards} shards`) : [];
 };
 
@@ -59,14 +59,14 @@ const redundancy = ({ observation: { member, here } }: ReadinessInput): readonly
     ? []
     : finding(
         'NotRedundant',
-        `in ${here} ${what.join(', and ')}: after a failover, one lost node would be the next outage`,
+        `in ${here}, ${what.join(', and ')}. After a failover, losing one node would cause another outage`,
       );
 };
 
 const reportedRole = (input: ReadinessInput): readonly Finding[] => {
   const { here, probe } = input.observation;
   const saysMaster = isStandby(input) && probe?.shards.some(({ copiedAsMaster }) => copiedAsMaster !== undefined);
-  const detail = `the cache in ${here} says role:master although it copies the primary`;
+  const detail = `the cache in ${here} reports role:master although it replicates from the primary`;
   return saysMaster ? finding('SecondarySaysMaster', detail) : [];
 };
 
@@ -74,11 +74,14 @@ const standbys = ({ observation }: ReadinessInput): readonly Finding[] => {
   const detail = noStandby(observation);
   if (detail !== undefined) return finding('NoStandby', detail);
   return standbysAway(observation).flatMap((region) =>
-    finding('StandbyAway', `${observation.here} gets no answer from ElastiCache in ${region}`),
+    finding('StandbyAway', `${observation.here} is getting no response from ElastiCache in ${region}`),
   );
 };
 
-/** Faults for which a run would hold. A cache that does not answer is `StandbyDown`, and an empty one may be new. */
+/**
+ * Finds faults that would block a run. An unresponsive cache is reported as `StandbyDown`, and an empty one may simply
+ * be new.
+ */
 const fitness = (input: ReadinessInput): readonly Finding[] => {
   const { observation } = input;
   if (!isStandby(input) || primaryIn(observation.groups.get(observation.here)) === observation.here) return [];
@@ -89,26 +92,26 @@ const fitness = (input: ReadinessInput): readonly Finding[] => {
     : finding('StandbyUnfit', `the cluster in ${observation.here}: ${lasting.join('; ')}`);
 };
 
-/** `Probe` stores an address in its first check after the parameter names it. */
+/** `Probe` stores an address in its first check after the parameter points to it. */
 const firstCheckMs = 3 * minuteMs;
 
-/** While the primary's Region is dark, only the journal can confirm the address to which a test write goes. */
+/** While the primary Region is unreachable, only the journal can confirm the address for a test write. */
 export const checkAddress: ReadinessCheck = async (ports, input) => {
   const { here, name, ownParameter } = input.observation;
   if (!ownParameter || ownParameter.doubt !== undefined || ownParameter.primaryRegion === here) return [];
   const { primaryRegion: primary } = ownParameter;
   if ((await ports.journal.readAddress(name, primary)) === addressOf(ownParameter)) return [];
   if ((await publishedForMs(ports, input)) < firstCheckMs) return [];
-  return finding('AddressNotStored', `the journal of ${here} lacks the address of the cluster in ${primary}`);
+  return finding('AddressNotStored', `the journal in ${here} does not have the address of the cluster in ${primary}`);
 };
 
 export interface RecordReadiness {
-  /** The TTL of the DNS record is so long that clients would follow a failover too late. */
+  /** The DNS record's TTL is so long that clients would follow a failover too late. */
   readonly isTtlTooLong: boolean;
   readonly findings: readonly Finding[];
 }
 
-/** Only the Region that is published as the primary checks the record. */
+/** Only the Region that is published as the primary checks the DNS record. */
 export const checkDnsRecord = async (
   ports: ReadinessPorts,
   { observation, memory }: ReadinessInput,

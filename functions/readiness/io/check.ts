@@ -26,17 +26,20 @@ export interface ReadinessInput {
   readonly memory: Pick<ReconcileMemory, 'knownHosts' | 'changingSince' | 'obstacles'> | undefined;
 }
 
-/** Checks one thing that the next failover needs. Rejects if it cannot be read. */
+/** Checks one prerequisite of the next failover. Rejects if it cannot be read. */
 export type ReadinessCheck = (ports: ReadinessPorts, input: ReadinessInput) => Promise<readonly Obstacle[]>;
 
-/** Whether this Region may have to take over, and so needs the evidence of an outage. */
+/** Whether this Region may have to take over, and therefore needs evidence of an outage. */
 export const isStandby = ({ observation }: ReadinessInput): boolean =>
   highestPublished(observation)?.primaryRegion !== observation.here;
 
-/** The result of a check that has one finding. */
+/** Builds a check result with a single finding. */
 export const finding = (reason: Finding['reason'], detail: string): readonly Finding[] => [{ reason, detail }];
 
-/** For how long this Region's parameter has named the primary. 0 if it names another Region, or cannot be read. */
+/**
+ * Returns how long this Region's parameter has pointed to the primary, or 0 if it points to another Region or cannot be
+ * read.
+ */
 export const publishedForMs = async (
   { parameters }: ReadinessPorts,
   { observation }: ReadinessInput,

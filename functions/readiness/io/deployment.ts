@@ -7,8 +7,8 @@ import type { ReadinessCheck } from './check.ts';
 import { finding, isStandby } from './check.ts';
 
 /**
- * All member Regions must run the same configuration and the same version. A Region that does not answer is ignored. If
- * a Region has no stack, nothing there can page people, so the primary checks that too.
+ * All member Regions must run the same configuration and version. An unresponsive Region is ignored. A Region without a
+ * stack cannot send pages, so the primary also checks for a missing stack.
  */
 export const checkDeployments: ReadinessCheck = async ({ functions }, input) => {
   const { settings, observation } = input;
@@ -18,16 +18,18 @@ export const checkDeployments: ReadinessCheck = async ({ functions }, input) => 
   const findings = others.map(async (region) => {
     const theirs = await attemptOrUnknown(() => functions.deploymentIn(region));
     if (theirs.outcome !== 'answered') {
-      const detail = `nothing is deployed in ${region}: it cannot take over, and its clients follow no failover`;
+      const detail = `nothing is deployed in ${region}, so it cannot take over and its clients will not follow a failover`;
       return theirs.code === 'ResourceNotFoundException' ? finding('DeploymentsDiffer', detail) : [];
     }
     if (theirs.value === own || !isStandby(input)) return [];
-    return finding('DeploymentsDiffer', `${region} runs ${differenceOf(theirs.value, own)} than ${observation.here}`);
+    return finding('DeploymentsDiffer', `${region} runs ${differenceOf(theirs.value, own)} from ${observation.here}`);
   });
   return (await Promise.all(findings)).flat();
 };
 
-/** A standby cannot report that its functions do not run, or that its pages reach nobody. So the primary does. */
+/**
+ * A standby cannot report that its functions are not running or that its pages are not delivered, so the primary does.
+ */
 export const checkStandbys: ReadinessCheck = async ({ functions }, input) => {
   const { here, name, groups } = input.observation;
   if (isStandby(input)) return [];
@@ -38,42 +40,45 @@ export const checkStandbys: ReadinessCheck = async ({ functions }, input) => {
       return theirs.value.flatMap(({ reason, detail }) =>
         reason === 'NobodyIsPaged' || reason === 'StandbySilent' ? finding('StandbySilent', detail) : [],
       );
-    // That is `DeploymentsDiffer`.
+    // This case is reported as `DeploymentsDiffer`.
     if (theirs.code === 'ResourceNotFoundException') return [];
-    return finding('StandbySilent', `Reconcile in ${region} does not answer: ${theirs.detail}`);
+    return finding('StandbySilent', `Reconcile in ${region} is not responding: ${theirs.detail}`);
   });
   return (await Promise.all(findings)).flat();
 };
 
-/** `<configuration>/<code>`, see `deploymentOf` in `infra/`. */
+/** The format is `<configuration>/<code>`. See `deploymentOf` in `infra/`. */
 const differenceOf = (theirs: string | undefined, own: string): string => {
   const [configuration, code] = (theirs ?? '').split('/');
   const [ownConfiguration, ownCode] = own.split('/');
-  if (configuration === ownConfiguration) return 'another version';
-  return code === ownCode ? 'another configuration' : 'another version, or another configuration,';
+  if (configuration === ownConfiguration) return 'a different version';
+  return code === ownCode ? 'a different configuration' : 'a different version or configuration';
 };
 
 /**
- * An ordinary account has 1,000 concurrent executions, of which 100 cannot be reserved. Only a new account has fewer.
- * https://docs.aws.amazon.com/lambda/latest/dg/configuration-concurrency.html
+ * A standard account has a quota of 1,000 concurrent executions, 100 of which cannot be reserved. Only new accounts
+ * have less. https://docs.aws.amazon.com/lambda/latest/dg/configuration-concurrency.html
  */
 const ordinaryConcurrency = 100;
 
 /**
- * All functions of the account share this limit. In an outage, the functions of applications could leave none for a
- * failover.
+ * All functions in the account share this quota. During an outage, application functions could leave no concurrency for
+ * a failover.
  */
 export const checkConcurrency: ReadinessCheck = async ({ functions }, { observation: { here } }) => {
-  // A limit that cannot be read must not hide the other findings.
+  // A quota that cannot be read must not hide the other findings.
   const count = valueIfAnswered(await attemptOrUnknown(() => functions.concurrency()));
   if (count === undefined || count >= ordinaryConcurrency) return [];
   return finding(
     'LittleConcurrency',
-    `in ${here} only ${count} functions of this account can run at once, including those of a failover`,
+    `this account can run only ${count} concurrent Lambda executions in ${here}, including the ones that a failover needs`,
   );
 };
 
-/** Finds a switch that has been off for more than a day. A switch with an end counts as intended. */
+/**
+ * Finds an automation switch that has been off for more than a day. A switch with an end time is treated as
+ * intentional.
+ */
 export const checkSwitch: ReadinessCheck = async ({ parameters }, { observation }) => {
   const { here, name, datastore, readAt } = observation;
   const configured = datastore.policy.automation;
@@ -88,25 +93,26 @@ export const checkSwitch: ReadinessCheck = async ({ parameters }, { observation 
     readAt - changedAt > dayMs;
   const asked = switchOf(parameter?.value.trim() ?? '');
   if (!isForgotten || typeof asked === 'string' || asked.until !== undefined) return [];
-  return finding('SwitchForgotten', `since ${dateOf(changedAt)} the switch is ${describeSwitch(inForce)}`);
+  return finding(
+    'SwitchForgotten',
+    `unchanged since ${dateOf(changedAt)}, the automation switch is ${describeSwitch(inForce)}`,
+  );
 };
 
-/**
- * Reported by the Region that is the primary instead of `home`, once that has lasted for a day. Nobody moves the
- * primary back at once.
- */
+/** Reported by a primary Region other than `home` after a day, because nobody fails back immediately. */
 export const checkHome: ReadinessCheck = async (_, input) => {
   const { here, readAt, datastore, incident } = input.observation;
   const home = datastore.gameDays?.home;
   if (home === undefined || home === here || isStandby(input)) return [];
   const { publishedAt } = incident.intent ?? {};
   if (publishedAt === undefined || readAt - Date.parse(publishedAt) < dayMs) return [];
-  return finding('AwayFromHome', `the primary is ${here}. Its home is ${home}`);
+  return finding('AwayFromHome', `the primary is ${here}, but its home Region is ${home}`);
 };
 
 /**
- * Only a real call shows that IAM lets our role promote: AWS documents the grant, but a service control policy or a
- * check that AWS does not document would first show in the outage. A switchover uses the same grant, and loses nothing.
+ * Only a real call proves that IAM allows the orchestrator's role to promote. AWS documents the permission, but a
+ * service control policy or an undocumented check would otherwise first appear during an outage. A switchover uses the
+ * same permission and does not lose data.
  */
 export const checkPromotionTried: ReadinessCheck = async ({ journal }, input) => {
   const { here, name, incident } = input.observation;
@@ -115,14 +121,16 @@ export const checkPromotionTried: ReadinessCheck = async ({ journal }, input) =>
   if ((await journal.readNote(name, rehearsed.promotion)) !== undefined) return [];
   return finding(
     'PromotionUntried',
-    `the journal of ${here} shows no promotion, so the permission for one is not tested`,
+    `the journal in ${here} has no record of a promotion, so the permission to promote is untested`,
   );
 };
 
-/** A failover that was not rehearsed for so long may not work. The journal keeps the notes for 90 days, too. */
+/**
+ * A failover that has not been rehearsed for this long may not work. The journal also keeps its records for 90 days.
+ */
 const overdueMs = 90 * dayMs;
 
-/** Only the Region in which game days run knows their results. */
+/** Only the Region that runs game days has their results. */
 export const checkRehearsals: ReadinessCheck = async ({ journal }, { observation }) => {
   const { here, name, datastore, readAt } = observation;
   if (awayOf(datastore) !== here) return [];
@@ -131,8 +139,8 @@ export const checkRehearsals: ReadinessCheck = async ({ journal }, { observation
     journal.readNote(name, rehearsed.alarm),
   ]);
   const isOld = (at: string | undefined): boolean => at === undefined || readAt - Date.parse(at) > overdueMs;
-  const what = [...(isOld(gameDay) ? ['no game day passed'] : []), ...(isOld(alarm) ? ['no alarm was tried'] : [])];
+  const what = [...(isOld(gameDay) ? ['no game day passed'] : []), ...(isOld(alarm) ? ['no alarm was tested'] : [])];
   return what.length === 0
     ? []
-    : finding('RehearsalOverdue', `in the last ${durationOf(overdueMs)} ${what.join(', and ')}`);
+    : finding('RehearsalOverdue', `in the last ${durationOf(overdueMs)}, ${what.join(' and ')}`);
 };

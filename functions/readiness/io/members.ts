@@ -8,8 +8,9 @@ import type { ReadinessCheck, ReadinessInput, ReadinessPorts } from './check.ts'
 import { finding, isStandby } from './check.ts';
 
 /**
- * Whether clients could write to this Region's cluster after a promotion that works. It asks ElastiCache's API, and
- * nothing of ours in another Region. While a cluster cannot be read, the last finding stays.
+ * Checks whether clients could write to this Region's cluster after a successful promotion. It uses only the
+ * ElastiCache API, not the orchestrator's resources in other Regions. While a cluster cannot be read, the last finding
+ * is kept.
  */
 export const checkMembers: ReadinessCheck = async (ports, input) => {
   const { here, groups, member } = input.observation;
@@ -31,7 +32,10 @@ export const checkMembers: ReadinessCheck = async (ports, input) => {
   return all.length === 0 ? [] : finding('StandbyDiffers', all.join('; '));
 };
 
-/** `INFO` shows only whether the parameter is set, and ElastiCache forbids `CONFIG`. So its value comes from the API. */
+/**
+ * `INFO` shows only whether the parameter is set, and ElastiCache does not allow `CONFIG`, so the value comes from the
+ * API.
+ */
 const replicasLacking = async (
   { clusterSettings }: ReadinessPorts,
   { observation: { here, datastore } }: ReadinessInput,
@@ -42,7 +46,7 @@ const replicasLacking = async (
   return tooFewReplicas({ region: here, shards }, { group: await clusterSettings.parametersOf(node), members });
 };
 
-/** Undefined if the primary's Region gives no answer. */
+/** Undefined if the primary Region does not respond. */
 const compare = async (
   { clusterSettings }: ReadinessPorts,
   { observation: { here, groups, datastore } }: ReadinessInput,

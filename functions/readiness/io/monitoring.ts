@@ -15,16 +15,16 @@ import { doLoginsDiffer } from '../logins.ts';
 import type { ReadinessCheck } from './check.ts';
 import { finding, isStandby, publishedForMs } from './check.ts';
 
-/** Whether anybody would receive a page that asks people to decide. */
+/** Checks that someone would receive a page that needs a decision. */
 export const checkPaging: ReadinessCheck = async ({ subscribers }, { settings }) => {
   if ((await subscribers.count()) > 0) return [];
   return finding(
     'NobodyIsPaged',
-    `no subscription of the topic ${namesIn(settings.config).topic} in ${settings.region} is confirmed`,
+    `the topic ${namesIn(settings.config).topic} in ${settings.region} has no confirmed subscription`,
   );
 };
 
-/** Client alarms confirm an outage to the Regions that may take over. An alarm in a dark Region is ignored. */
+/** Client alarms confirm an outage for the Regions that may take over. An alarm in an unreachable Region is ignored. */
 export const checkClientAlarms: ReadinessCheck = async (ports, input) => {
   const { datastore } = input.observation;
   if (!isStandby(input) || datastore.clientAlarms.length === 0) return [];
@@ -36,7 +36,7 @@ export const checkClientAlarms: ReadinessCheck = async (ports, input) => {
   });
 };
 
-/** The witness must be able to say whether the primary Region answers. */
+/** The witness must be able to report whether the primary Region responds. */
 export const checkWitness: ReadinessCheck = async ({ functions }, input) => {
   const { config } = input.settings;
   const { datastore } = input.observation;
@@ -46,37 +46,39 @@ export const checkWitness: ReadinessCheck = async ({ functions }, input) => {
   const result = await attemptOrUnknown(() => functions.witness({ region: primary, replicationGroupId }));
   return result.outcome === 'answered'
     ? []
-    : finding('WitnessSilent', `the witness in ${config.witness} does not answer: ${result.detail}`);
+    : finding('WitnessSilent', `the witness in ${config.witness} is not responding: ${result.detail}`);
 };
 
-/** A test write shows whether the primary takes writes. Over a network path, its failure confirms an outage. */
+/**
+ * A test write shows whether the primary accepts writes. If there is a network path, a failed write confirms an outage.
+ */
 export const checkReach: ReadinessCheck = async (_, input) => {
   const { here, touch, published } = input.observation;
   const remote = valueIfAnswered(touch)?.remote;
   const primary = highestPublished(input.observation)?.primaryRegion;
-  // The test write went to the primary that is published here. After a failover, that may still be the old one.
+  // The test write went to the primary that this Region publishes, which may still be the old one after a failover.
   const isCurrent = valueIfAnswered(published.get(here))?.primaryRegion === primary;
   if (!isStandby(input) || !isCurrent) return [];
   if (!remote || remote.wrote || remote.cutShort === 'working' || doLoginsDiffer(input.observation)) return [];
   const hint = isCutOff(remote) ? '. If the Regions have no network path, set reachesOthers to false' : '';
   return finding(
     'PrimaryOutOfReach',
-    `${primary} takes no write from the network in ${remote.delegatedTo ?? here}: ${whyFailed(remote)}${hint}`,
+    `${primary} does not accept writes from the network in ${remote.delegatedTo ?? here}: ${whyFailed(remote)}${hint}`,
   );
 };
 
-/** Without its queue, `Probe` sleeps between checks. That costs more, and leaves gaps between its invocations. */
+/** Without its queue, `Probe` sleeps between checks, which costs more and leaves gaps between invocations. */
 export const checkQueue: ReadinessCheck = async (_, { observation: { here, probe } }) => {
   const since = lastingFallbackSince(probe);
   if (since === undefined) return [];
-  return finding('QueueSilent', `the queue of Probe in ${here} has started no check since ${dateOf(since)}`);
+  return finding('QueueSilent', `the Probe queue in ${here} has not started a check since ${dateOf(since)}`);
 };
 
 /** After a first deployment, or in a Region that has just become a secondary, the alarms have no data yet. */
 const firstDataMs = 15 * minuteMs;
 
 /**
- * Checks the alarm that starts a failover, and the data behind it. The alarm `primary-reachable` may have no data by
+ * Checks the alarm that starts a failover, and its underlying data. The `primary-reachable` alarm may have no data by
  * design.
  */
 export const checkTrigger: ReadinessCheck = async (ports, input) => {
@@ -96,9 +98,9 @@ export const checkTrigger: ReadinessCheck = async (ports, input) => {
       reason: 'TriggerDisabled',
       detail: view ? `the actions of ${trigger} are disabled` : `there is no alarm ${trigger}`,
     });
-  // A cache that does not answer gives no data, and is paged as `StandbyDown`.
+  // An unresponsive cache produces no data, and is paged as `StandbyDown`.
   const isExpected = ageMs > firstDataMs && standbyDown(input.observation) === undefined;
   if (isExpected && found.some((alarm) => alarm.name === data && alarm.recent.length === 0))
-    findings.push({ reason: 'MetricsMissing', detail: `CloudWatch has no data behind ${data}` });
+    findings.push({ reason: 'MetricsMissing', detail: `CloudWatch has no data for ${data}` });
   return findings;
 };

@@ -6,7 +6,10 @@ import { publishedTarget } from '../../state/targets.ts';
 import { replicationFindings, seemsBehind } from '../replication.ts';
 import { isStandby, type ReadinessCheck, type ReadinessPorts } from './check.ts';
 
-/** Makes no call while replication keeps up. If the primary cannot be read, only heartbeats that arrive late count. */
+/**
+ * Does not make any calls while replication keeps up. If the primary cannot be read, only heartbeats that arrive late
+ * count as lag.
+ */
 export const checkReplication: ReadinessCheck = async (ports, input) => {
   const { observation, memory } = input;
   const isInDoubt = isStandby(input) && seemsBehind(observation);

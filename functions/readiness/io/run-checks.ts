@@ -23,7 +23,7 @@ import { checkMembers } from './members.ts';
 import { checkClientAlarms, checkPaging, checkQueue, checkReach, checkTrigger, checkWitness } from './monitoring.ts';
 import { checkReplication } from './replication.ts';
 
-/** In the order in which a page lists them. */
+/** In the order in which a page lists their findings. */
 const checks: readonly ReadinessCheck[] = [
   checkPaging,
   checkClientAlarms,
@@ -47,19 +47,20 @@ const checks: readonly ReadinessCheck[] = [
   checkPromotionTried,
 ];
 
-/** The finding of each check that rejects if a call fails, and what it reads. The other checks never reject. */
+/** For each check that rejects when a call fails: its finding and what it reads. The other checks never reject. */
 const fallible = new Map<unknown, readonly [Finding['reason'], reads: string]>([
   [checkDnsRecord, ['RecordConflict', 'the DNS record from Route 53']],
-  [checkPaging, ['NobodyIsPaged', 'the subscribers of the pages from SNS']],
-  [checkMembers, ['StandbyDiffers', 'the settings of the clusters from ElastiCache']],
+  [checkPaging, ['NobodyIsPaged', 'the topic subscriptions from SNS']],
+  [checkMembers, ['StandbyDiffers', 'the cluster settings from ElastiCache']],
   [checkAddress, ['AddressNotStored', "the primary's address from DynamoDB"]],
   [checkPromotionTried, ['PromotionUntried', 'the last promotion from DynamoDB']],
   [checkRehearsals, ['RehearsalOverdue', 'the last game day from DynamoDB']],
 ]);
 
 /**
- * Whether a failover would work now. Checks only what a failover needs in addition to normal operation. A check that
- * fails is a finding, and hides no other. What it found last time stays, because nothing shows that it is solved.
+ * Checks whether a failover would work now, covering only what a failover needs beyond normal operation. A failed check
+ * becomes a finding and does not hide the others. Its previous findings are kept, because there is no evidence that
+ * they are resolved.
  */
 export const checkReadiness = async (
   ports: ReadinessPorts,
@@ -84,7 +85,7 @@ export const checkReadiness = async (
 
 type Checked = Pick<RecordReadiness, 'isTtlTooLong'> & { readonly findings: readonly Obstacle[] };
 
-/** The findings that a move or a game day may end, if their check costs no more than a read in this Region. */
+/** The findings that a cutover or a game day may resolve, and whose checks cost no more than a read in this Region. */
 const cheap: ReadonlyMap<string, ReadinessCheck> = new Map<Finding['reason'], ReadinessCheck>([
   ['StandbyUnfit', checkCaches],
   ['NoStandby', checkCaches],
@@ -98,8 +99,9 @@ const cheap: ReadonlyMap<string, ReadinessCheck> = new Map<Finding['reason'], Re
 ]);
 
 /**
- * For each pass between two full checks. It judges replication and the logins anew, and drops each known finding that
- * a cheap check no longer finds. If that check fails, the finding stays, and the next full check reports the failure.
+ * Runs in each pass between two full checks. It re-evaluates replication and credentials, and drops each known finding
+ * that a cheap check no longer detects. If that check fails, the finding is kept, and the next full check reports the
+ * failure.
  */
 export const checkCheaply = async (ports: ReadinessPorts, input: ReadinessInput): Promise<readonly Obstacle[]> => {
   const others = (input.memory?.obstacles ?? []).filter(
@@ -113,8 +115,8 @@ export const checkCheaply = async (ports: ReadinessPorts, input: ReadinessInput)
 };
 
 /**
- * For a dry run. While clients are served, everything is checked anew, so that people see at once whether a problem is
- * solved. In an outage there is no time for that, so the result is what `Reconcile` saw last.
+ * Used by dry runs. While clients can write, everything is rechecked, so that an operator sees immediately whether a
+ * problem is resolved. There is no time for that during an outage, so it returns the last result from `Reconcile`.
  */
 export const readinessNow = async (
   ports: ReadinessPorts,
