@@ -21,14 +21,14 @@ type Used = Pick<Ports, 'clock' | 'journal'> & { readonly questions: Questions }
 
 const AnswerInput = z.object({ answer: z.unknown() });
 
-/** Only what is needed of the waiting run, which may have begun under another release. */
+/** Only the fields that are needed from the waiting run, which may have started under a different release. */
 const Asking = z.object({ run: Run.pick({ trigger: true, requestedBy: true }).loose() });
 
 /**
- * Task state `AnswerRequest`: approves or declines one request, as `gdf approve` does.
+ * Task state `AnswerRequest`: approves or declines one request, like `gdf approve`.
  *
- * A wrong or late answer fails with `InvalidRequest`, and leaves the request as it is. May be retried, because a token
- * takes only one answer.
+ * An invalid or late response fails with `InvalidRequest` and leaves the request unchanged. Safe to retry, because a
+ * task token accepts only one response.
  */
 export const answerRequest =
   ({ clock, journal, questions }: Used, { region, config }: Settings) =>
@@ -38,15 +38,15 @@ export const answerRequest =
     const incident = await journal.readIncident(answer.datastore);
     const { owner, asked } = requestNamed(incident, { id: answer.request, region, now: clock.now().getTime() });
     const person = principalOf(answer.by);
-    if ('problem' in person) throw new InvalidRequest(`Put your own name into "by": ${person.problem}.`);
+    if ('problem' in person) throw new InvalidRequest(`Enter your own name in "by": ${person.problem}.`);
 
     const execution = executionArnOf(owner);
     const link = executionLink(execution);
-    const closed = `The run has an answer already, or has ended. See ${link ?? execution}`;
+    const closed = `The run has already received a response or has ended. See ${link ?? execution}`;
     const waiting = await whileThrottled({ clock }, () => questions.read(execution));
     if (!waiting) throw new InvalidRequest(closed);
     if (whyNotSecondPerson({ ...Asking.parse(waiting.state), asked }, answer) !== undefined)
-      throw new InvalidRequest(`${answer.by} started this run, so somebody else must approve it.`);
+      throw new InvalidRequest(`${answer.by} started this run, so a different person must approve it.`);
 
     if (!answer.dryRun)
       await questions.answer(waiting.token, taskAnswerOf(asked, answer)).catch((cause: unknown) => {
@@ -68,7 +68,7 @@ const resultOf = (
     return { summary: `Dry run: ${by} would ${decline ? 'decline' : 'approve'} ${change}.`, outcome: 'planned' };
   return decline
     ? { summary: `${by} declined ${change}.`, outcome: 'declined' }
-    : { summary: `${by} approved ${change}, and the run now checks everything again.`, outcome: 'approved' };
+    : { summary: `${by} approved ${change}. The run is rechecking everything.`, outcome: 'approved' };
 };
 
 export const answerRequestStep = step(AnswerInput, { clock, journal, questions }, answerRequest);

@@ -20,11 +20,11 @@ import { remedyOf } from '../shared/errors.ts';
 import { isRedriven, ownerOf } from '../state/claim.ts';
 import { datastoreOf } from '../state/observation.ts';
 
-/** Whether people answered a request in this run, and so wait for the result. */
+/** Whether an operator responded to an approval request in this run, and is therefore waiting for the result. */
 const wasAnswered = ({ approval, separationApproval }: Partial<RunState>): boolean =>
   approval !== undefined || separationApproval !== undefined;
 
-/** Everything that the workflow had collected by then. If the first state failed, that is only the request. */
+/** Everything that the workflow collected before it failed. If the first state failed, that is only the request. */
 export const AskForHelpInput = z.object({
   state: RunState.partial().extend({ error: CaughtError, datastore: z.unknown().optional() }),
   execution: GivenExecution,
@@ -33,11 +33,11 @@ export const AskForHelpInput = z.object({
 type Used = Pick<Ports, 'bus' | 'clock' | 'journal' | 'log' | 'pager'>;
 
 /**
- * Task state `AskForHelp`: tells people what was done, what was not done, and what to do now.
+ * Task state `AskForHelp`: reports what was done, what was not done, and what to do next.
  *
- * People are told first, then machines, then the journal. A failure of one never stops the next, but the state fails if
- * neither people nor machines could be told. May be retried. The state also releases the claim, so that `Reconcile` may
- * finish or start anew.
+ * It notifies SNS, then EventBridge, then the journal. One failure never blocks the next step, but the state fails if
+ * both SNS and EventBridge fail. Safe to retry. It also releases the lock, so that `Reconcile` can finish the work or
+ * start a new run.
  */
 export const askForHelp =
   (ports: Used, { region, config }: Settings) =>
@@ -77,7 +77,7 @@ export const askForHelp =
           : pageOnce(ports, {
               datastore,
               topic: wasOverBefore({ servedSince, intent }) ? 'over' : `failed:${state.error.Error}`,
-              // `Reconcile` starts the next run within minutes, so the same failure is told only once an hour.
+              // `Reconcile` starts the next run within minutes, so the same failure is paged only once an hour.
               skipsDeduplication: state.run?.trigger !== 'automatic' || wasAnswered(state),
               since: isRecent(state.assessment, clock.now()) ? state.assessment?.evidence.badSince : undefined,
               page,
@@ -93,18 +93,18 @@ export const askForHelp =
         await journal.note(datastore, execution.name, renderPage(page(undefined), config).body);
       },
       nextRun: async () => {
-        // After a redrive, a function from before it may still be at work. The claim stays until that function is
-        // proven to have ended.
+        // After a redrive, a function from the earlier attempt may still be running. The lock is kept until that
+        // function is known to have ended.
         if (datastore === undefined || (state.run && isRedriven({ run: state.run, redrive: execution.redrive })))
           return;
         await journal.release(datastore, owner);
-        // Nobody can answer this run any more, and its open question would hold other runs back.
+        // This run can no longer receive a response, and its open approval request would block other runs.
         if (incident === 'unreadable' || incident?.approval?.owner === owner)
           await journal.withdraw(datastore, owner, clock.now().toISOString());
       },
     });
     if (!notified.includes('people') && !notified.includes('machines'))
-      throw new Error('neither SNS nor EventBridge took the message');
+      throw new Error('neither SNS nor EventBridge accepted the message');
     return { told: notified };
   };
 

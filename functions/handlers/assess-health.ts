@@ -35,10 +35,10 @@ import { datastoreOf, type Observation } from '../state/observation.ts';
 import { tryFence } from '../switchover/io/fence.ts';
 
 /**
- * Task state `AssessHealth`: reads every source at once, and lets a pure function decide.
+ * Task state `AssessHealth`: reads all sources concurrently and passes the evidence to a pure decision function.
  *
- * Changes nothing but its own claim, which other runs may take while this run waits for evidence or for people. For a
- * switchover, it also writes a key that expires. May be retried.
+ * Changes only its own lock, which other runs may take while this run waits for evidence or approval. For a switchover,
+ * it also writes an expiring key. Safe to retry.
  */
 export const assessHealth =
   (ports: EvidencePorts & Pick<Ports, 'clusterSettings' | 'log' | 'records' | 'subscribers'>, settings: Settings) =>
@@ -94,13 +94,13 @@ export const assessHealth =
 interface Trial {
   readonly run: Run;
   readonly observation: Observation;
-  /** What a dry run reads at Route 53 anyway. */
+  /** The Route 53 read that a dry run makes anyway. */
   readonly planned: Promise<PlannedDns> | undefined;
 }
 
 /**
- * What only a switchover tests: the fence, and whether the clients of DNS could follow. No write waits meanwhile. A dark
- * member holds the run anyway, so then nothing is tested.
+ * Runs the tests that only a switchover needs: the fence, and whether DNS clients could follow. Writes are not paused
+ * during these tests. An unreachable member already blocks the run, so in that case nothing is tested.
  */
 const tryMove = async (
   ports: EvidencePorts & Pick<Ports, 'records'>,
@@ -108,7 +108,7 @@ const tryMove = async (
 ): Promise<Omit<Move, 'dark'>> => {
   const isAllowed = run.allowStaleDns === true;
   if (darkMembers(observation).length > 0) return { dns: { isAllowed } };
-  // A game day must end at home, whatever has become of DNS since it began.
+  // A game day must end in the home Region, whatever has happened to DNS since it started.
   const isWayHome = run.requestedBy === gameDayRequester && awayOf(observation.datastore) !== observation.here;
   const [fence, obstacle] = await Promise.all([
     run.fence === false ? {} : tryFence(ports, { observation, execution: run.execution.id }),
@@ -118,8 +118,8 @@ const tryMove = async (
 };
 
 /**
- * Logs who asked, the decision, and every guard with its reason, waived or not. The log is the history of all
- * decisions.
+ * Logs the requester, the decision, and every guard with its reason, whether or not it was overridden. The log is the
+ * history of all decisions.
  */
 const logDecision = (
   { log }: Pick<Ports, 'log'>,
@@ -133,22 +133,22 @@ const logDecision = (
 };
 
 /**
- * A run that waits or asks lets other runs take its claim. A run that would promote keeps the claim to itself, or stops
- * here.
+ * A run that is waiting for evidence or approval lets other runs take its lock. A run that would promote either holds
+ * the lock exclusively or stops here.
  */
 const settleClaim = async ({ journal, clock }: EvidencePorts, run: Run, next: Assessment['next']): Promise<void> => {
   const { datastore, claim, execution } = run;
   const owner = execution.id;
   if (claim === 'held' && next !== 'close') {
     if (await journal.setYielding(datastore, owner, next !== 'promote' && next !== 'switch')) return;
-    throw new ClaimLost(`another run took ${datastore} over while this one waited`);
+    throw new ClaimLost(`another run took over ${datastore} while this run was waiting`);
   }
   if (claim !== 'contended' || next !== 'promote') return;
   const { claim: found } = await journal.readIncident(datastore);
   const mine = newClaim(owner, clock.now());
   const free = found === undefined || found.yielding || found.owner === owner;
   if (!free || !(await journal.claim(datastore, { claim: mine, from: found })))
-    throw new ClaimLost(`${found?.owner ?? 'another run'} holds ${datastore} and no longer waits`);
+    throw new ClaimLost(`${found?.owner ?? 'another run'} holds the lock on ${datastore} and is no longer waiting`);
 };
 
 export const assessHealthStep = step(

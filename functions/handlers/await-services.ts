@@ -16,8 +16,8 @@ import { highestPublished } from '../state/published-parameter.ts';
 type Used = Pick<Ports, 'clock' | 'parameters'> & { readonly restarts: Restarts };
 
 /**
- * Task state `AwaitServices`: after each move of a game day, asks every Region whether its ECS services follow. Changes
- * nothing. The workflow polls.
+ * Task state `AwaitServices`: after each move in a game day, checks whether the ECS services in every Region have
+ * picked up the new endpoint. Does not change anything. The workflow polls it.
  */
 export const awaitServices =
   (ports: Used, { config, region: here }: Settings) =>

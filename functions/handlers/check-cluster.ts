@@ -39,15 +39,18 @@ type Used = Pick<
   'clock' | 'clusters' | 'functions' | 'log' | 'pager' | 'parameters' | 'prerequisites' | 'secrets' | 'topology'
 >;
 
-/** Less than the execution's own time limit. If Step Functions ended the run at that limit, nobody would be told. */
+/** Less than the execution's timeout, because no page would be sent if Step Functions ended the run. */
 const maxRestoreMs = 12 * hourMs;
 
-/** In this time replicas join, and names become known. A cluster that cannot be read by then is out of reach. */
+/**
+ * Allows time for replicas to join and DNS names to propagate. A cluster that still cannot be read after this time is
+ * unreachable.
+ */
 const readableWithinMs = 10 * minuteMs;
 
 /**
- * Task state `CheckCluster`: checks whether the restored cluster holds its data. A test also writes to every shard. The
- * workflow calls it until that is so.
+ * Task state `CheckCluster`: checks that the restored cluster contains its data. A test also writes to every shard. The
+ * workflow polls it until the check passes.
  */
 export const checkCluster =
   (ports: Used, settings: Settings) =>
@@ -66,7 +69,7 @@ export const checkCluster =
     const status = `${id} is ${found?.status}`;
     const afterMs = ports.clock.now().getTime() - Date.parse(restore.openedAt);
     if (afterMs > maxRestoreMs)
-      throw new RestoreFailed(`${status}, and was not done within ${durationOf(maxRestoreMs)}. Ask AWS Support`);
+      throw new RestoreFailed(`${status} and did not finish within ${durationOf(maxRestoreMs)}. Contact AWS Support`);
     const { needsProof } = traitsOf(cache);
     const sight = { status: String(found?.status), afterMs };
     const record = needsProof && restore.test && { seen: withState(state.cluster?.seen ?? [], sight) };
@@ -91,11 +94,14 @@ export const checkCluster =
     if (now.getTime() - Date.parse(availableAt) <= readableWithinMs)
       return { ...judged, ...(await waiting(ports, state, judged.detail)), availableAt };
     throw new RestoreFailed(
-      `${ended(judged.detail)} That has lasted since ${dateOf(availableAt)}. Check that its security groups and its login let ${names.touchCache(restore.cache)} in`,
+      `${ended(judged.detail)} This has been the case since ${dateOf(availableAt)}. Check that its security groups and authentication settings allow ${names.touchCache(restore.cache)} to connect`,
     );
   };
 
-/** A cluster of this Region that a real restore has made. The cluster that clients used before the test is none. */
+/**
+ * Finds a cluster in this Region that a real restore has created. The cluster that clients used before the test does
+ * not count.
+ */
 const readRealRestore = async (ports: Used, cache: BackedUpCache, { region, inUse }: Restoration) => {
   const read = async (id: string) => {
     const found = await ports.clusters.read(id);
@@ -104,7 +110,7 @@ const readRealRestore = async (ports: Used, cache: BackedUpCache, { region, inUs
   return (await Promise.all(idsIn(cache, region).map(read))).find((found) => found);
 };
 
-/** False if that is not known. The copy of a datastore never has clients. */
+/** Returns false if the clients' location is unknown. A datastore's backup copy never has clients. */
 const areClientsElsewhere = async (ports: Used, { config, region }: Settings, run: Restoration): Promise<boolean> => {
   const { cache: name, replicationGroupId: id } = run;
   const cache = cacheOf(config, name);
@@ -113,7 +119,7 @@ const areClientsElsewhere = async (ports: Used, { config, region }: Settings, ru
   return parameter !== undefined && !isSame(clusterNamedBy(cache, parameter), { region, id });
 };
 
-/** A real restore would call the `warmUp` function next, so a test fails if there is no such function. */
+/** A real restore would invoke the `warmUp` function next, so a test fails if that function does not exist. */
 const requireWarmUp = async (ports: Used, { restore }: BackedUpCache, region: string): Promise<void> => {
   const settings = restore[region];
   if (!settings?.warmUp) return;
@@ -123,7 +129,7 @@ const requireWarmUp = async (ports: Used, { restore }: BackedUpCache, region: st
   if (missing) throw new RestoreFailed(describe(missing));
 };
 
-/** A note if the cache has a second port that does not answer. Never rejects. */
+/** Returns a note if the cache has a second port that does not respond. Never rejects. */
 const tryReaderPort = async (
   ports: Used,
   name: string,
@@ -135,13 +141,13 @@ const tryReaderPort = async (
   return valueIfAnswered(touched)?.control?.reach === 'unreachable' ? closedPortNote(port) : undefined;
 };
 
-/** Tells people every hour how far a real restore is, because ElastiCache may take that long. */
+/** Reports a real restore's progress every hour, because ElastiCache may take that long. */
 const waiting = async (ports: Used, { restore, cluster }: RestoreState, detail: string): Promise<ClusterCheck> => {
   const now = ports.clock.now();
   const toldAt = cluster?.toldAt ?? restore.openedAt;
   const isDue = !restore.test && now.getTime() - Date.parse(toldAt) >= repeatMs;
   const people = () => ports.pager.page(restoringPage(restore, { detail, now }));
-  // This page asks for nothing, so its failure must not end the run. The next reading tries again.
+  // This page is only informational, so its failure must not end the run. The next check retries.
   const { notified } = await notifyAll(ports.log, isDue ? { people } : {});
   const isLate = now.getTime() - Date.parse(restore.openedAt) > hourMs;
   return { isOver: false, detail, toldAt: notified.length > 0 ? now.toISOString() : toldAt, ...(isLate && { isLate }) };

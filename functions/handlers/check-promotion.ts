@@ -35,12 +35,13 @@ import { maintainFence } from '../switchover/io/hold-fence.ts';
 type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'secrets' | 'topology'>;
 
 /**
- * Task state `CheckPromotion`: reads the result of the noted call, which is a promotion or a separation. The workflow
- * polls, and each call reads for some seconds, because clients wait. The state `CheckRoles` calls this function too.
+ * Task state `CheckPromotion`: reads the result of the recorded call, which is a promotion or a separation. The
+ * workflow polls it, and each invocation keeps reading for a few seconds, because clients are waiting. The `CheckRoles`
+ * state also invokes this function.
  *
- * Changes nothing but a canary key, its own notes, its own claim, and the fence of a switchover. May be retried at
- * will. Fails if no call was noted, if the call was refused or has no effect, if another Region became the primary, or
- * if the policy's time is over. If the last resort is possible, it says so instead of failing.
+ * Changes only a canary key, its own journal records and lock, and a switchover's fence. Always safe to retry. Fails if
+ * no call was recorded, the call was rejected or had no effect, another Region became the primary, or the policy's
+ * timeout has passed. If a separation is possible as a last resort, it reports that instead of failing.
  */
 export const checkPromotion =
   (ports: Used, settings: Settings) =>
@@ -91,7 +92,7 @@ export const checkPromotion =
     const lastResort =
       failure !== undefined && !wasDeclined && mayAskForSeparation({ failure, code, state, intent, datastore, group });
     if (failure && !lastResort) throw failure;
-    // `SeparateRegion` would refuse the call, so people are not asked.
+    // `SeparateRegion` would reject the call, so approval is not requested.
     const second = lastResort ? secondSeparationDoubt(valueIfAnswered(group), subject) : undefined;
     if (second !== undefined)
       throw new SeparationNotCalled(withCode('SecondSeparation', `${second}; ${progress.detail}`));
@@ -114,8 +115,8 @@ interface Awaiting {
 }
 
 /**
- * While a switchover publishes, and until ElastiCache shows the new roles, this keeps its fence up. Other Regions copy
- * the parameter only then. The wait ends with the policy's time, because clients are served meanwhile.
+ * Keeps a switchover's fence up while the run publishes, until ElastiCache reports the new roles. Other Regions do not
+ * copy the parameter before then. The wait ends at the policy's timeout, because clients can already write.
  */
 const checkRoles = async (ports: Used, { state, check, subject, intent }: Awaiting): Promise<PromotionCheck> => {
   const isShown = ({ group }: PromotionObservation): boolean => primaryIn(group) === intent.to;
@@ -136,8 +137,8 @@ const checkRoles = async (ports: Used, { state, check, subject, intent }: Awaiti
 };
 
 /**
- * Why the new primary counts as empty: keys that it held at the last check before the call are gone. Undefined
- * otherwise.
+ * Returns the evidence that the new primary is empty: keys that it had at the last check before the call are gone.
+ * Otherwise returns undefined.
  */
 const whyEmpty = ({ touch, intent }: PromotionObservation, { assessment }: RunState, now: Date): string | undefined => {
   const wasEmpty = assessment?.evidence.target.faultCodes?.includes('NoKeys');
@@ -145,27 +146,30 @@ const whyEmpty = ({ touch, intent }: PromotionObservation, { assessment }: RunSt
   const fault = lostKeys(localShards(touch), { calledAt, now: now.getTime() });
   return !isPromotion(intent) || wasEmpty || fault === undefined
     ? undefined
-    : `${intent.to} takes writes, but its keys are gone: ${fault}`;
+    : `${intent.to} accepts writes but has lost its keys: ${fault}`;
 };
 
 /**
- * Other runs could take the claim while people were asked. For publishing, this run holds the claim again. If another
- * run took the claim and has released it since, this run claims the datastore once more.
+ * Reacquires the lock for publishing, because other runs could take it while approval was pending. If another run took
+ * it and has since released it, this run locks the datastore again.
  */
 const holdAgain = async ({ journal, clock }: Used, { run }: RunState): Promise<void> => {
   const owner = run.execution.id;
   if (await journal.setYielding(run.datastore, owner, false)) return;
   if (!(await journal.claim(run.datastore, { claim: newClaim(owner, clock.now()), from: undefined })))
-    throw new ClaimLost(`another run took ${run.datastore} over while this one waited for an approval`);
+    throw new ClaimLost(`another run took over ${run.datastore} while this run was waiting for approval`);
 };
 
-/** This run's own noted call. Without such a note this run promoted nothing, however `PromoteRegion` ended. */
+/**
+ * Returns this run's recorded call. Without that record, this run did not promote anything, however `PromoteRegion`
+ * ended.
+ */
 const ownIntent = ({ intent, claim }: Incident, owner: string, error: CaughtError | undefined): Intent => {
   if (intent?.owner === owner) return intent;
   if (error?.Error === 'ClaimLost' || (claim && claim.owner !== owner))
-    throw new ClaimLost(error ? errorMessage(error) : `${claim?.owner} holds the datastore`);
+    throw new ClaimLost(error ? errorMessage(error) : `${claim?.owner} holds the lock on the datastore`);
   if (error?.Error === 'PlanChanged') throw new PlanChanged(withCode(parseCause(error).code, errorMessage(error)));
-  throw new PromotionNotCalled(error ? describeCaught(error) : 'no call is noted in the journal');
+  throw new PromotionNotCalled(error ? describeCaught(error) : 'no call is recorded in the journal');
 };
 
 export const checkPromotionStep = step(StepInput, { clock, functions, journal, secrets, topology }, checkPromotion);

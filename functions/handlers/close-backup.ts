@@ -21,8 +21,7 @@ import { ended } from '../shared/sentence.ts';
 type Used = Pick<BackupPorts, 'bus' | 'clock' | 'log' | 'pager' | 'snapshots'>;
 
 /**
- * Task state `CloseBackup`: emits the result as an event, and pages people if the backup failed or is doubtful. May be
- * retried.
+ * Task state `CloseBackup`: emits the result as an event, and pages if the backup failed or is suspect. Safe to retry.
  */
 export const closeBackup =
   ({ bus, clock, log, pager, snapshots }: Used, { region, config }: Settings) =>
@@ -30,9 +29,9 @@ export const closeBackup =
     const { backup, cache = 'a cache', error } = state;
     if (!backup) {
       const refused = await pageRefused({ pager }, { workflow: names.backup, cache, region, execution, error });
-      return withSummary('The backup could not begin.', refused);
+      return withSummary('The backup could not start.', refused);
     }
-    // What AWS answers for such a cache may be beyond us, and its snapshot may then be the only backup.
+    // AWS may respond in an unforeseen way for this kind of cache, and its snapshot may then be the only backup.
     const isUnexpected =
       error?.Error === 'BackupFailed' && traitsOf({ kind: kindOfBackup(config, backup.name) }).needsProof;
     const report = reportOf({ ...state, backup }, { region, closedAt: clock.now().toISOString(), isUnexpected });
@@ -40,7 +39,8 @@ export const closeBackup =
     const { failed } = await notifyAll(log, {
       ...(isBad && { people: () => pager.page(backupPage(report, execution, state.manifest)) }),
       machines: () => bus.emit({ type: 'Backup Closed', detail: report }),
-      // ElastiCache would keep the snapshot and bill for it forever, because the next backup has another name.
+      // Otherwise ElastiCache would keep and bill for the snapshot forever, because the next backup has a different
+      // name.
       ...(error && !state.manifest && !isUnexpected && { leftover: () => snapshots.remove(backup.name) }),
     });
     throwIfNobodyNotified(failed);
@@ -58,13 +58,18 @@ const reportOf = (
       ...(manifest && { backup: manifest.backup }),
       outcome: 'failed',
       reason: isUnexpected
-        ? `${ended(describeCaught(error))} If the snapshot ${backup.name} exists, it is kept, and AWS bills it.`
+        ? `${ended(describeCaught(error))} If the snapshot ${backup.name} exists, it is kept and incurs charges.`
         : describeCaught(error),
     };
   if (backup.refusal !== undefined) return { ...base, outcome: 'failed', reason: backup.refusal };
   if (snapshot?.isSkipped)
-    return { ...base, outcome: 'skipped', reason: `${snapshot.detail}, so the next scheduled run makes the backup` };
-  if (!manifest) return { ...base, outcome: 'elsewhere', reason: 'the other Region is responsible for backups now' };
+    return {
+      ...base,
+      outcome: 'skipped',
+      reason: `${snapshot.detail}, so the next scheduled run will create the backup`,
+    };
+  if (!manifest)
+    return { ...base, outcome: 'elsewhere', reason: 'the other Region is currently responsible for backups' };
   const { backup: name, dataFrom, keys, doubt } = manifest;
   const made = { ...base, backup: name, dataFrom, ...(keys !== undefined && { keys }) };
   return doubt === undefined

@@ -30,11 +30,11 @@ import { datastoreOf } from '../state/observation.ts';
 type Used = Pick<Ports, 'bus' | 'clock' | 'functions' | 'journal' | 'log' | 'pager'>;
 
 /**
- * Task state `CloseIncident`: tells people and machines the result of the run, keeps a note, and releases the claim.
+ * Task state `CloseIncident`: sends the run's result to SNS and EventBridge, records it, and releases the lock.
  *
- * May be retried, but people may then be told twice. The page comes first, and a failure of one way never stops the
- * next. If neither people nor machines could be told, the state fails and `AskForHelp` tries. Otherwise the output says
- * who was not told. A claim that was not released ends with the execution.
+ * Safe to retry, although the page may then be sent twice. The page goes first, and one channel's failure never blocks
+ * the next. If both SNS and EventBridge fail, the state fails and `AskForHelp` tries instead. Otherwise the output
+ * lists the channels that failed. A lock that was not released ends with the execution.
  */
 export const closeIncident =
   (ports: Used, { region, config }: Settings) =>
@@ -62,24 +62,24 @@ export const closeIncident =
         if (state.promotion?.outcome === 'requested' && state.verification)
           await journal.keep(run.datastore, rehearsed.promotion, closedAt);
       },
-      // After a redrive, a function from before it may still be at work. The claim stays until that function is proven
-      // to have ended.
+      // After a redrive, a function from the earlier attempt may still be running. The lock is kept until that function
+      // is known to have ended.
       ...(!isRedriven({ run, redrive }) && { nextRun: () => giveBack(journal, state, outcome) }),
     });
-    // `Reconcile` pages what has held this run, and must not wait for its next minute.
+    // `Reconcile` pages the reason that this run was held, and must not wait for its next scheduled pass.
     if (!isPaged && run.trigger === 'automatic' && run.claim === 'held')
       await nudge(ports, { regions: [region], datastore: run.datastore });
-    // If nobody needs to be paged, a failing EventBridge is no reason to ask people for help.
+    // If no page is needed, an EventBridge failure is not a reason to ask for help.
     if (failed.some(({ way }) => way === 'people') && !notified.includes('machines'))
-      throw new Error('neither SNS nor EventBridge took the message');
+      throw new Error('neither SNS nor EventBridge accepted the message');
     const untold = failed.map(({ way, reason }) => `${way} could not be notified: ${reason}`);
     const output = { ...outcome, degraded: [...outcome.degraded, ...untold] };
     return withSummary(summaryOf(output, state), output);
   };
 
 /**
- * Frees the claim, and withdraws this run's question, which nobody can answer any more. If this run had taken the claim
- * from a run that asks people, that run gets it back, because its question is still open.
+ * Releases the lock and withdraws this run's approval request, which can no longer be answered. If this run took the
+ * lock from a run that is waiting for approval, that run gets it back, because its request is still open.
  */
 const giveBack = async (
   journal: Ports['journal'],
@@ -91,13 +91,13 @@ const giveBack = async (
     await journal.withdraw(run.datastore, run.execution.id, closedAt);
   if (outcome !== 'held') return;
   const { approval: open, claim: taken } = await journal.readIncident(run.datastore);
-  // Either that run still has its claim, or somebody else is at work.
+  // Either that run still holds its lock, or another run is in progress.
   if (taken || !isOpenRequest(open, Date.parse(closedAt)) || open.owner === run.execution.id) return;
   const claim = { owner: open.owner, since: open.askedAt, yielding: true };
   await journal.claim(run.datastore, { claim, from: undefined });
 };
 
-/** If the run changed something, everything that it knew is kept for good, because a report is made from it. */
+/** If the run changed something, its full state is kept permanently, because reports are built from it. */
 const noteEnd = (journal: Ports['journal'], state: RunState, outcome: Outcome): Promise<void> => {
   const { datastore, execution } = state.run;
   return outcome.outcome === 'held' || outcome.outcome === 'planned'
@@ -105,21 +105,23 @@ const noteEnd = (journal: Ports['journal'], state: RunState, outcome: Outcome): 
     : journal.keep(datastore, execution.name, JSON.stringify({ ...outcome, state }));
 };
 
-/** People said no. The journal remembers this, so that they are not asked the same again in a minute. */
+/**
+ * Whether the request was declined. The journal records that, so that the same request is not repeated a minute later.
+ */
 const isDeclined = ({ unapproved }: RunState): boolean => unapproved?.Error === 'ApprovalDeclined';
 
-/** What was done, and answers to people, are told at once. */
+/** Changes, and responses to an operator's actions, are paged immediately. */
 const pageOutcome = async (ports: Used, facts: Omit<OutcomePageInput, 'availability' | 'outage'>): Promise<void> => {
   const { state, outcome } = facts;
   const { run, assessment, promotion } = state;
   const isHeld = outcome.outcome === 'held' || outcome.outcome === 'planned';
   const evidence = assessment?.evidence;
-  // A switchover moves only a healthy primary, so it neither begins an outage nor replaces a lost Region.
+  // A switchover moves only a healthy primary, so it neither starts an outage nor replaces a lost Region.
   const isNoOutage = wasServed(evidence) || run.trigger === 'planned';
-  // `promotion` is absent if the answer to the call was lost.
+  // `promotion` is absent if the response to the call was lost.
   const replaced = promotion?.from ?? evidence?.roles.primary;
-  // The promotion took effect while people were asked about a separation, and nobody answered. `Reconcile` has already
-  // published it and told people.
+  // The promotion took effect while a separation request was open and unanswered. `Reconcile` has already published and
+  // paged it.
   const wasAnswered = state.separationApproval !== undefined || state.separationError?.Error === 'ApprovalDeclined';
   const wasDoneBefore = !isHeld && state.separationError !== undefined && !wasAnswered;
   const reasons = outcome.objections.map(({ guard }) => guard).join(',') || (outcome.heldBy ?? '');

@@ -28,8 +28,8 @@ import { pager } from '../paging/io/pager.ts';
 type Used = Pick<BackupPorts, 'bus' | 'clock' | 'executions' | 'journal' | 'log' | 'objects' | 'pager'>;
 
 /**
- * Task state `CloseRestore`: reports the result by a page and an event, and keeps a note. A test that went well pages
- * nobody. After a move of clients it starts a backup. May be retried, but people may then be paged twice.
+ * Task state `CloseRestore`: reports the result as a page and an event, and records it. A successful test is not paged.
+ * After a cutover, it starts a backup. Safe to retry, although the page may then be sent twice.
  */
 export const closeRestore =
   (ports: Used, settings: Settings) =>
@@ -42,11 +42,12 @@ export const closeRestore =
       const asked = { ...Asked.parse(state), dryRun };
       const run = { workflow: names.restore, cache, asked, region, execution: id, error };
       const refused = await pageRefused(ports, { ...run, move: asked.test ? undefined : moveOf(settings, cache) });
-      return withSummary('The restore could not begin.', refused);
+      return withSummary('The restore could not start.', refused);
     }
     const report = restoreReport({ ...state, restore }, clock.now().toISOString());
     const { cache, execution } = restore;
-    // First, because they are repeated until they work: without the note and the proof, a test that passed counts for nothing.
+    // These come first so that they are retried until they succeed. Without the record and the proof, a passed test
+    // does not count.
     if (report.outcome === 'passed') await noteTest(journal, report, { execution, config });
     await keepProof(ports, settings, report);
     const isKept = report.endpoint !== undefined || report.outcome === 'passed';
@@ -58,8 +59,8 @@ export const closeRestore =
         if (restore.dryRun && isGdfDryRun(execution.name)) return;
         if (report.outcome === 'passed' || report.outcome === 'yielded') return;
         const page = restorePage(report, { execution: execution.id, error, config, published: state.published });
-        // Only a restore that ended in a published endpoint is news about the outage. After a dry run, nobody needs to
-        // hear of the outage again.
+        // Only a restore that published an endpoint is an outage update. A dry run must not cause the outage to be
+        // paged again.
         if (report.endpoint === undefined) return ports.pager.page(page);
         return pageOnce(ports, { datastore: cache, topic: 'over', skipsDeduplication: true, page: () => page });
       },
@@ -81,14 +82,17 @@ export const closeRestore =
     return withSummary(restoreSummary(report), report);
   };
 
-/** The name is the same in each attempt, so one backup starts. People have chosen an empty cache, so it is not suspect. */
+/**
+ * The execution name is the same in every attempt, so only one backup starts. An empty cache was chosen deliberately,
+ * so its backup is not suspect.
+ */
 const startBackup = (ports: Used, restore: Restoration): Promise<unknown> => {
   const { cache, openedAt } = restore;
   const request = { cache, afterMove: true, ...(startsEmpty(restore) && { accept: true }) };
   return ports.executions.start(`${cache}-after-move-${Date.parse(openedAt)}`, JSON.stringify(request));
 };
 
-/** A run that did not begin has not read where the clients are. The request may name any cache. */
+/** A run that did not start has not located the clients, and the request may specify any cache. */
 const moveOf = ({ config, region }: Settings, name: string): Move | undefined => {
   const [, cache] = Object.entries(config.backups ?? {}).find(([each]) => each === name) ?? [];
   return cache && datastoreBehind(config, cache) === undefined ? { stage: 'offered', to: region } : undefined;

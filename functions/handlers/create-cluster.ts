@@ -25,11 +25,12 @@ import { attempt, valueIfAnswered } from '../shared/call-result.ts';
 import { ended } from '../shared/sentence.ts';
 
 /**
- * Task state `CreateCluster`: lets ElastiCache create a cluster from the backup. May be retried, and run by two people
- * at once, because the cluster's name is fixed and its description names the backup.
+ * Task state `CreateCluster`: asks ElastiCache to create a cluster from the backup. Safe to retry and to run twice
+ * concurrently, because the cluster's name is fixed and its description identifies the backup.
  *
- * Whoever may invoke the function writes its payload. So the payload chooses only the cache, one of its ids, the backup
- * or none, the node type, a later engine, and whether it is a test. The network, the login and the key come from the configuration.
+ * Anyone who can invoke the function controls its payload. The payload therefore selects only the cache, one of its
+ * IDs, the backup (or none), the node type, a later engine, and whether it is a test. The network, the credentials and
+ * the KMS key come from the configuration.
  */
 export const createCluster =
   (ports: Pick<BackupPorts, 'clusters' | 'journal' | 'log' | 'objects' | 'secrets'>, settings: Settings) =>
@@ -42,9 +43,9 @@ export const createCluster =
     if (name === undefined) throw new ClusterRefused('the run has no backup to restore');
     const id = clusterOfRun(settings, restore);
     const found = await clusters.read(id);
-    // `CheckCluster` decides what becomes of a test that finds the cluster of another one.
+    // `CheckCluster` decides what happens to a test that finds another test's cluster.
     if (found && found.backup !== name && !restore.test)
-      throw new ClusterRefused(`${id} exists and was made ${fromText(found.backup)}`);
+      throw new ClusterRefused(`${id} exists and was created ${fromText(found.backup)}`);
     if (found?.status === 'creating') await noteCreation(ports, settings, restore);
     if (found) return { isOver: false, detail: found.status };
 
@@ -54,7 +55,7 @@ export const createCluster =
     const made = { replicationGroupId: id, ...(test && { testedBy: execution.name }) };
     const wanted = { cache, region, nodeType: planned?.nodeType, empty, made };
     const [order, ofBackup] = [clusterOrder(backup, { ...wanted, runs: planned }), clusterOrder(backup, wanted)];
-    if (!order || !ofBackup) throw new ClusterRefused(`nothing is configured for a restore in ${region}`);
+    if (!order || !ofBackup) throw new ClusterRefused(`no restore is configured in ${region}`);
     // The cluster itself has a password only if it has no user group.
     const credentials = order.userGroups ? undefined : await secrets.credentials(restore.cache, region);
     const attempts = [...attemptsAt(order, config.tags), ...attemptsWithoutUpgrade({ order, ofBackup }, config.tags)];
@@ -69,12 +70,12 @@ export const createCluster =
     await noteCreation(ports, settings, restore);
     return {
       isOver: false,
-      detail: lacks ?? `ElastiCache creates ${id} ${fromText(name)}`,
+      detail: lacks ?? `ElastiCache is creating ${id} ${fromText(name)}`,
       ...(lacks !== undefined && { lacks }),
     };
   };
 
-/** The cluster of a test may be the reason for a refusal. */
+/** Adds a hint to a rejection if a test cluster may be the cause. */
 const namingTest = async (
   refusal: ClusterRefused,
   { clusters, region, id }: Pick<BackupPorts, 'clusters'> & { readonly region: string; readonly id: string },

@@ -12,8 +12,8 @@ import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 
 /**
- * Task state `ExportSnapshot`: lets ElastiCache write the snapshot to this Region's bucket, and checks whether every
- * file is there. The workflow calls it until that is so. A file appears in S3 only once it is written completely.
+ * Task state `ExportSnapshot`: asks ElastiCache to export the snapshot to this Region's bucket, and checks whether
+ * every file has arrived. The workflow polls it until they have. A file appears in S3 only once it is complete.
  */
 export const exportSnapshot =
   (ports: Pick<BackupPorts, 'clock' | 'objects' | 'snapshots'>, settings: Settings) =>
@@ -22,7 +22,7 @@ export const exportSnapshot =
     const bucket = namesIn(settings.config).backupBucket(settings.region);
     const snapshot = await snapshots.read(backup.name);
     if (!snapshot && (await isComplete(ports, settings, backup.name))) return { isOver: true, detail: 'complete' };
-    if (!snapshot) throw new BackupFailed(`the snapshot ${backup.name} is gone`);
+    if (!snapshot) throw new BackupFailed(`the snapshot ${backup.name} no longer exists`);
     const listed = await objects.list(bucket, backup.name);
     const { isDue, ...progress } = judgeExport({
       backup: backup.name,

@@ -7,15 +7,15 @@ import { detailOf, onEveryShard, type Surroundings } from '../redis/on-every-sha
 import { cacheNetwork } from '../redis/real-network.ts';
 
 /**
- * Holds writes back during a switchover or a game day, or checks whether a write has arrived. This function is separate
- * from `TouchCache`, because few may invoke it. Calls no AWS API. Refusals and unreachable shards are part of the
- * answer.
+ * Pauses writes during a switchover or a game day, or checks whether a write has replicated. It is separate from
+ * `TouchCache` so that fewer principals can invoke it. Does not call any AWS API. Rejections and unreachable shards are
+ * reported in the response.
  */
 export const fenceCache =
   (surroundings: Surroundings) =>
   async ({ target, until, ...asked }: FenceRequest): Promise<FenceAnswer> => {
     const { results } = await onEveryShard(surroundings, target, (node, tag, codeOf) => {
-      // The last of many shards is reached seconds after the first, and its fence must end at the same time.
+      // With many shards, the last is reached seconds after the first, but its fence must end at the same time.
       const leaseMs = Math.min(maxLeaseMs, Math.round(until - surroundings.clock.now().getTime()));
       return fenceShard(node, { tag, codeOf, order: { ...asked, leaseMs } });
     });

@@ -27,9 +27,9 @@ import { type FenceSubject, tryFence } from '../switchover/io/fence.ts';
 type Used = OutagePorts & Pick<Ports, 'pager'>;
 
 /**
- * Task state `HoldOutage`: makes the primary look lost, by a pause of writes in both Regions, until a failover has
- * replaced it. Starts no run and promotes nothing. The first call pages people, the second one pauses, and each later
- * one renews the pauses. The workflow polls. May be retried.
+ * Task state `HoldOutage`: simulates a lost primary by pausing writes in both Regions until a failover has replaced it.
+ * It does not start a run or promote anything. The first invocation pages, the second pauses, and each later one renews
+ * the pauses. The workflow polls it. Safe to retry.
  */
 export const holdOutage =
   (ports: Used, { config, region: here }: Settings) =>
@@ -38,7 +38,7 @@ export const holdOutage =
     const move = movedAway?.held
       ? await continueOutage(ports, subject, movedAway.held)
       : await (movedAway ? pause : announce)(ports, subject).catch(unplayed);
-    // No soak follows, and data that arrives again does not prove that the primary takes writes.
+    // No soak follows, and resumed replication does not prove that the primary accepts writes.
     return move.isOver && !move.isMoved ? { ...move, isServed: await takesWrite(ports, subject) } : move;
   };
 
@@ -46,7 +46,7 @@ const announce = async (ports: Used, subject: Rehearsed): Promise<Move> => {
   const { day, datastore } = subject;
   const observation = await readEnds(ports, subject);
   const { obstacle, lag } = await tryFence(ports, { observation, execution: day.execution.id });
-  if (typeof lag !== 'number') throw new PlanChanged(obstacle?.reason ?? `a write did not arrive in ${day.away}`);
+  if (typeof lag !== 'number') throw new PlanChanged(obstacle?.reason ?? `a write did not replicate to ${day.away}`);
   await ports.pager.page(outageBeginsPage(day, datastore));
   return { isOver: false, execution: '', attempt: 1 };
 };
@@ -59,10 +59,10 @@ const unplayed = (error: unknown): Move => {
   return { isOver: true, execution: '', attempt: 1, isMoved: false, end: 'NotPaused', detail: error.message };
 };
 
-/** The checks of `OpenGameDay` count for this long. Lambda may need minutes to wake an idle function. */
+/** How long the checks from `OpenGameDay` remain valid. Lambda may need minutes to reactivate an idle function. */
 const maxDelayMs = 5 * minuteMs;
 
-/** Reads where both caches are reached. Throws `PlanChanged` if the outage may not begin any more. */
+/** Reads the endpoints of both caches. Throws `PlanChanged` if the outage may no longer start. */
 const readEnds = async (ports: Used, subject: Rehearsed): Promise<FenceSubject> => {
   const { here, name, datastore, day } = subject;
   const [member, ownParameter, incident] = await Promise.all([
@@ -72,14 +72,14 @@ const readEnds = async (ports: Used, subject: Rehearsed): Promise<FenceSubject> 
   ]);
   const now = ports.clock.now().getTime();
   if (now - Date.parse(day.openedAt) > maxDelayMs)
-    throw new PlanChanged(`the checks of the game day are from ${timeOf(day.openedAt)}`);
+    throw new PlanChanged(`the game day checks from ${timeOf(day.openedAt)} are too old`);
   if (incident.gameDayPause?.gameDay === day.execution.name)
-    throw new PlanChanged('the step that paused writes has failed, so the pause ends by itself');
+    throw new PlanChanged('the step that paused writes failed, so the pause will end automatically');
   const busy = whyBusy(incident, now);
   if (busy !== undefined) throw new PlanChanged(busy);
-  if (member.outcome !== 'answered') throw new PlanChanged(`the cluster of ${here} cannot be read: ${member.detail}`);
+  if (member.outcome !== 'answered') throw new PlanChanged(`the cluster in ${here} cannot be read: ${member.detail}`);
   if (ownParameter?.primaryRegion !== day.home)
-    throw new PlanChanged(`the parameter of ${here} cannot be read, or does not point to ${day.home}`);
+    throw new PlanChanged(`the parameter in ${here} cannot be read or does not point to ${day.home}`);
   return { ...subject, member, ownParameter };
 };
 

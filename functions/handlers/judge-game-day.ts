@@ -24,8 +24,8 @@ import { onlyPrimary } from '../state/roles.ts';
 type Used = Pick<Ports, 'bus' | 'clock' | 'journal' | 'log' | 'pager' | 'parameters' | 'topology'>;
 
 /**
- * Task state `JudgeGameDay`: tells people the result, whatever happened before. May be retried, but people may then be
- * told twice.
+ * Task state `JudgeGameDay`: reports the result, whatever happened before. Safe to retry, although the page may then be
+ * sent twice.
  */
 export const judgeGameDay =
   (ports: Used, { config, region }: Settings) =>
@@ -55,11 +55,11 @@ export const judgeGameDay =
       },
     });
     if (!notified.includes('people') && !notified.includes('machines'))
-      throw new Error('neither SNS nor EventBridge took the message');
+      throw new Error('neither SNS nor EventBridge accepted the message');
     return withSummary(gameDaySummary(report), report);
   };
 
-/** Where the primary is. The API of this Region may not show the last promotion yet. */
+/** Determines where the primary is. This Region's API may not reflect the last promotion yet. */
 const readPrimary = async (
   { topology }: Used,
   { day, movedAway, movedHome }: GameDayState,
@@ -70,13 +70,13 @@ const readPrimary = async (
   const view = valueIfAnswered(group);
   const seen = view && onlyPrimary(view);
   if (!movedHome?.isMoved || seen === day.home) return seen;
-  // If AWS throttles this call, the run counts that moved the primary home some seconds ago and wrote there.
+  // If AWS throttles this call, trust the run that failed back a few seconds ago and wrote to the home Region.
   if (group.outcome === 'refused') return day.home;
   const atHome = valueIfAnswered(await topology.readGroup(day.home, id));
   return atHome ? onlyPrimary(atHome) : seen;
 };
 
-/** gdf acknowledges in every Region, and the command of a page in this one. */
+/** gdf acknowledges in every Region, whereas the command in a page acknowledges only in this one. */
 const isAcknowledged = async ({ parameters }: Used, { day, movedAway }: GameDayState): Promise<boolean> => {
   const call = movedAway?.held?.call;
   if (!call) return false;

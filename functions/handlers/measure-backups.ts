@@ -17,13 +17,13 @@ import { step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
 import { forEvery } from '../state/io/for-every.ts';
 
-/** No member chooses what is deleted. */
+/** No input field controls what is deleted. */
 const Input = z.object({ source: z.string().optional() });
 
 /**
- * Runs every five minutes. Deletes the clusters of tests that have ended, and checks whether this Region could take a
- * restore if clients use the other one. Every hour, and when people invoke it, it also checks what a configured restore
- * needs. Then it publishes and returns the age of the data in the newest complete backup, in hours.
+ * Runs every five minutes. Deletes the clusters of finished tests and, if clients use the other Region, checks whether
+ * this Region could host a restore. Every hour, and when invoked manually, it also checks the prerequisites of a
+ * configured restore, and then publishes and returns the age in hours of the data in the latest complete backup.
  */
 export const measureBackups =
   (ports: AheadPorts, settings: Settings) =>

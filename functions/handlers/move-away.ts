@@ -7,7 +7,7 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 
-/** Task state `MoveAway`: moves the primary away from home. The workflow polls. May be retried. */
+/** Task state `MoveAway`: moves the primary out of its home Region. The workflow polls it. Safe to retry. */
 export const moveAway =
   (ports: MovePorts, { config }: Settings) =>
   ({ state: { day, movedAway } }: GameDayInput): Promise<Move> =>

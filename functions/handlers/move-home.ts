@@ -10,16 +10,19 @@ import { step } from '../middleware/step.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { readPublishedIn } from '../state/io/read-published.ts';
 
-/** Task state `MoveHome`: moves the primary back home, unless somebody else has moved it. The workflow polls. May be retried. */
+/**
+ * Task state `MoveHome`: moves the primary back to its home Region, unless something else has moved it. The workflow
+ * polls it. Safe to retry.
+ */
 export const moveHome =
   (ports: MovePorts, { config }: Settings) =>
   async ({ state: { day, movedHome } }: GameDayInput): Promise<Move> => {
-    // Once a switchover is started, a new primary may be its own work.
+    // Once a switchover has started, a new primary may be the result of that switchover.
     const read = movedHome ? undefined : await readPublishedIn(ports, { region: day.away, name: day.datastore });
     const primary = movedOnTo(day, valueIfAnswered(read));
     if (primary === undefined)
       return movePrimary(ports, { config, day, from: day.away, to: day.home, before: movedHome });
-    const detail = `a person or a failover moved the primary to ${primary} during the soak`;
+    const detail = `an operator or a failover moved the primary to ${primary} during the soak`;
     return { isOver: true, execution: '', attempt: 0, isMoved: false, end: 'PromotedByOthers', detail };
   };
 

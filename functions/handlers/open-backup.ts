@@ -33,12 +33,12 @@ import { highestPublished, isGarbled } from '../state/published-parameter.ts';
 
 type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'parameters' | 'secrets' | 'topology'>;
 
-/** The clocks of the scheduler and of Step Functions differ by less than this. */
+/** The maximum clock skew between the scheduler and Step Functions. */
 const schedulerSkewMs = minuteMs;
 
 /**
- * Task state `OpenBackup`: checks the request, and whether clients use this Region's cluster. Counts the keys of the
- * cluster, and writes the heartbeat to one that needs a proof. May be retried.
+ * Task state `OpenBackup`: validates the request and checks whether clients use this Region's cluster. Counts the
+ * cluster's keys, and writes the heartbeat if the cache requires proof. Safe to retry.
  */
 export const openBackup =
   (ports: Used, settings: Settings) =>
@@ -53,11 +53,11 @@ export const openBackup =
       throw new InvalidRequest(`cache: ${name} has no cluster in ${here}`);
 
     const at = new Date(scheduledAt ?? execution.startedAt);
-    // The backup would take the name of a later one, which would then count as made already.
+    // The backup would take the name of a future backup, which would then be treated as already created.
     if (at.getTime() > Date.parse(execution.startedAt) + schedulerSkewMs)
       throw new InvalidRequest(`scheduledAt: ${scheduledAt} is in the future; {"cache": "${name}"} is enough`);
     const now = ports.clock.now();
-    // Half the interval, so that at most one scheduled run waits while another one has the cluster.
+    // Half the interval, so that at most one scheduled run waits while another is using the cluster.
     const skipAt = new Date(now.getTime() + intervalMs(cache.every) / 2).toISOString();
     return {
       cache: name,
@@ -72,7 +72,10 @@ export const openBackup =
     };
   };
 
-/** The cluster to back up, or why no Region can make a backup. Empty if the other Region makes it. */
+/**
+ * Returns the cluster to back up, or the reason that no Region can create a backup. Empty if the other Region creates
+ * it.
+ */
 const readSource = async (
   ports: Used,
   { config }: Settings,
@@ -88,19 +91,19 @@ const readSource = async (
   const id = spare ?? sourcesIn(config, cache, here)[0];
   if (maker === undefined)
     return {
-      refusal: `the primary of ${behind} is in ${primary}, which makes no backups, and ${cache.home} does not answer`,
+      refusal: `the primary of ${behind} is in ${primary}, which does not create backups, and ${cache.home} is not responding`,
     };
   if (maker !== here || id === undefined) return {};
 
   const result = await ports.topology.readMember(here, id);
   if (result.outcome !== 'answered') throw new BackupFailed(`${id} could not be read: ${result.detail}`);
   const member = result.value;
-  // All other keys may expire before a restore. This one then shows whether AWS has loaded anything.
+  // All other keys may expire before a restore. The heartbeat then shows whether AWS loaded anything.
   const { needsProof: beat } = traitsOf(cache);
   const shards =
     valueIfAnswered(await touchCluster(ports, { id, here, name, datastore: cache, member, count: true, beat })) ?? [];
   if (datastore && !isCurrent({ role: member.role, isPublished: primary === here, shards, now: ports.clock.now() }))
-    return { refusal: `no data of ${behind} is seen to arrive in ${id}, so its backup would hold old data` };
+    return { refusal: `${behind} does not appear to be replicating to ${id}, so its backup would contain stale data` };
   const replicas = Math.max(0, ...member.shards.map(({ nodes = 1 }) => nodes - 1));
   const { cluster, port } = member;
   const contents = { ...contentsOf(shards), ...(shards.some((shard) => shard.beat) && { hasHeartbeat: true }) };
@@ -108,18 +111,20 @@ const readSource = async (
 };
 
 /**
- * A cluster that clients have left holds old data, but its backup would be the newest. A Region that was away may not
- * know yet that clients left. So the parameters of all Regions are read.
+ * Reads the parameters in all Regions, because a Region that was unreachable may not know yet that its clients have
+ * left. Its cluster would contain stale data, but its backup would be the latest.
  */
 const readParameters = async (ports: Used, subject: Parameters<typeof readPublished>[1]) => {
   const published = await readPublished(ports, subject);
   const own = published.get(subject.here);
   if (own && own.outcome !== 'answered' && !isGarbled(own))
-    throw new BackupFailed(`where clients write is not known: ${own.detail}`);
+    throw new BackupFailed(`cannot determine where clients write: ${own.detail}`);
   return published;
 };
 
-/** The Region that makes the backup, and the one that clients use. `spare` is set if they use this Region's spare. */
+/**
+ * The Region that creates the backup, and the Region that clients use. `spare` is set if they use this Region's spare.
+ */
 interface Place {
   readonly maker: Region | undefined;
   readonly primary: Region;
@@ -130,18 +135,20 @@ const placeOfCache = async (ports: Used, { here, name, cache }: CacheHere): Prom
   const stored = await readParameters(ports, { here, name, datastore: cache });
   const recalled = await recallParameter(ports, { here, name, cache }, stored);
   const { published } = recalled;
-  if (isGarbled(published.get(here))) throw new BackupFailed(`the parameter of ${name} in ${here} cannot be parsed`);
+  if (isGarbled(published.get(here))) throw new BackupFailed(`the parameter for ${name} in ${here} cannot be parsed`);
   const judged = await judgeParameters(ports, { name, cache, published });
-  // A Region that does not answer may have restored the cache. Then the DNS record can be the only trace.
+  // An unresponsive Region may have restored the cache, in which case DNS may be the only trace.
   const isCutOff = [...published.values()].some(({ outcome }) => outcome === 'dark');
   const inDns = isCutOff ? (await resolveRecord(ports, { here, name, cache })).epoch : undefined;
   const primary = regionOfClients(judged, { home: cache.home, inDns });
   const doubt = primary === here ? (await traceClients(ports, recalled)).doubt : undefined;
-  if (doubt) throw new BackupFailed(`where clients write is not known: no parameter is found, and ${doubt}`);
+  if (doubt) throw new BackupFailed(`cannot determine where clients write: no parameter was found, and ${doubt}`);
   if (primary !== here) return { maker: primary, primary };
   const { id, isGuess } = ownClusterOf({ ...recalled, judged, clusters: await readClustersIn(ports, cache, here) });
   if (isGuess)
-    throw new BackupFailed(`where clients write is not known: no parameter names one of the clusters in ${here}`);
+    throw new BackupFailed(
+      `cannot determine where clients write: no parameter points to either of the clusters in ${here}`,
+    );
   return { maker: primary, primary, spare: idOfSpare(cache, { region: here, id }) };
 };
 

@@ -40,16 +40,17 @@ import { datastoreOf, type Subject } from '../state/observation.ts';
 import { highestOf, newestPromotion } from '../state/published-parameter.ts';
 
 /**
- * How long a game day may last in addition to the soak. This is enough for two moves with several attempts, for the
- * rollouts of ECS services, and for the test of the alarm path.
+ * How long a game day may last in addition to the soak. This allows for two moves with several attempts each, the ECS
+ * rollouts, and the alarm path test.
  */
 const maxExtraMs = 2 * hourMs;
 
-/** After a failover, the page that says that the old primary follows must come before the next pause of writes. */
+/** After a failover, the page that reports the old primary as a secondary must arrive before the next write pause. */
 const minSoakAfterOutage = 2;
 
 /**
- * Task state `OpenGameDay`: checks the request, and whether a game day may begin now. Changes nothing; may be retried.
+ * Task state `OpenGameDay`: validates the request and checks whether a game day may start now. Does not change
+ * anything. Safe to retry.
  */
 const openGameDay =
   (ports: GameDayPorts, { config, region }: Settings) =>
@@ -59,7 +60,8 @@ const openGameDay =
     const away = awayOf(datastore);
     if (!datastore.gameDays || away === undefined)
       throw new InvalidRequest(`datastore: ${asked.datastore} has no gameDays in failover.config.ts`);
-    if (away !== region) throw new InvalidRequest(`datastore: game days of ${asked.datastore} are started in ${away}`);
+    if (away !== region)
+      throw new InvalidRequest(`datastore: game days for ${asked.datastore} must be started in ${away}`);
 
     const { home } = datastore.gameDays;
     const soak = Math.max(asked.soak ?? datastore.gameDays.soak, asked.outage ? minSoakAfterOutage : 0);
@@ -91,7 +93,9 @@ const openGameDay =
 
 type GameDayPorts = EvidencePorts & Pick<Ports, 'records'> & { readonly restarts: Restarts };
 
-/** Reads all that decides whether a game day may begin. Throws only if this Region's journal cannot be read. */
+/**
+ * Reads everything that determines whether a game day may start. Throws only if this Region's journal cannot be read.
+ */
 const readGameDayFacts = async (ports: GameDayPorts, subject: Subject): Promise<Omit<GameDayFacts, 'home' | 'now'>> => {
   const { name, datastore } = subject;
   const [members, incident, clientAlarms, dnsObstacle] = await Promise.all([
@@ -122,7 +126,7 @@ const readOutageFacts = async (
   };
 };
 
-/** The same check as that of the switchover away from home. */
+/** The same check that the switchover out of the home Region makes. */
 const checkDns = async (ports: GameDayPorts, subject: Subject): Promise<string | undefined> => {
   const observation = await observeDatastore(ports, { ...subject, purpose: 'dns' });
   return readDnsObstacle(ports, { observation, planned: plannedDns(ports, observation) });

@@ -27,11 +27,11 @@ import { principalOf } from '../state/principal.ts';
 type Used = Pick<Ports, 'clock' | 'executions' | 'journal'>;
 
 /**
- * Task state `OpenIncident`: checks the request and claims the datastore.
+ * Task state `OpenIncident`: validates the request and locks the datastore.
  *
- * May be retried, because the same execution renews its claim. An invalid request, or one for an unknown datastore,
- * changes nothing. While `Reconcile` holds the datastore, this state fails and is retried. So does an operator's run
- * during the first assessment of an automatic one.
+ * Safe to retry, because the same execution renews its lock. An invalid request, or one for an unknown datastore, does
+ * not change anything. The state fails and is retried while `Reconcile` holds the lock, and for a manual run while an
+ * automatic run is making its first assessment.
  */
 export const openIncident =
   (ports: Used, { config }: Settings) =>
@@ -50,7 +50,7 @@ export const openIncident =
       execution: { ...execution, id: owner },
       openedAt: ports.clock.now().toISOString(),
       ...claimed,
-      // An execution that began before an upgrade also waits this long between two checks of its promotion.
+      // An execution that started before an upgrade also waits this long between promotion checks.
       waits: { poll: trigger === 'planned' ? 1 : policy.poll, approval: policy.approval },
     };
   };
@@ -60,33 +60,35 @@ const triggerOf = ({ mode, requestedBy = '' }: FailoverRequest): Run['trigger'] 
   return automaticRequesters.includes(requestedBy) ? 'automatic' : 'manual';
 };
 
-/** Refuses members that belong only to a switchover, or only to a failover. */
+/** Rejects fields that do not apply to the request's mode (switchover or failover). */
 const ofItsMode = (asked: FailoverRequest): FailoverRequest => {
   if (asked.mode === 'switchover') {
     if (asked.override.length === 0) return asked;
     throw new InvalidRequest(
-      'override: a switchover takes no override. To move anyway, leave out mode: that is a failover',
+      'override: a switchover does not accept overrides. To move anyway, omit mode, which makes it a failover',
     );
   }
   const { dryRun, fence, allowStaleDns, ...failover } = asked;
   if (fence !== undefined)
-    throw new InvalidRequest('fence: a failover never pauses writes; it belongs to "mode": "switchover"');
+    throw new InvalidRequest('fence: a failover never pauses writes; this option applies only to "mode": "switchover"');
   if (allowStaleDns !== undefined)
-    throw new InvalidRequest('allowStaleDns: a failover never stops for DNS; it belongs to "mode": "switchover"');
+    throw new InvalidRequest(
+      'allowStaleDns: a failover never stops for DNS; this option applies only to "mode": "switchover"',
+    );
   return dryRun ? { ...failover, mode: 'dry-run' } : failover;
 };
 
 /**
- * Two people are needed to waive a guard that may lose data. The two must be told apart, so the first person has to
- * give a name here.
+ * Overriding a guard that may lose data requires two people. To tell them apart, the first person must provide a name
+ * in the request.
  */
 const namedByPeople = (asked: FailoverRequest): FailoverRequest => {
   const losing = asked.override.filter((guard) => dataLosingGuards.includes(guard));
   const isAutomatic = automaticRequesters.includes(asked.requestedBy ?? '');
   const person = principalOf(asked.requestedBy);
   if (losing.length === 0 || isAutomatic || asked.mode === 'dry-run' || !('problem' in person)) return asked;
-  const why = `overriding ${losing.join(', ')} may lose data, and somebody else must approve it`;
-  throw new InvalidRequest(`requestedBy: ${person.problem}; put your own: ${why}`);
+  const why = `overriding ${losing.join(', ')} may lose data, so a second person must approve it`;
+  throw new InvalidRequest(`requestedBy: ${person.problem}; enter your own name, because ${why}`);
 };
 
 const outcomes: Readonly<Record<ClaimStep, Run['claim']>> = {
@@ -103,10 +105,10 @@ const claimDatastore = async (
   const { claim: found } = incident;
   const state = found && found.owner !== owner ? await ownerState({ executions, clock }, found) : 'unknown';
   if (state !== 'dead') awaitReconcile(found, datastore);
-  // People who stopped a run may start the next one at once. The next run begins when no function of the old run can
-  // still be at work.
+  // An operator who stopped a run may start the next one immediately. It begins once no function from the old run can
+  // still be running.
   if (state === 'ended' && !found?.yielding)
-    throw new ReconcileAtWork(`${found?.owner} has ended, and may still be at work on ${datastore}`);
+    throw new ReconcileAtWork(`${found?.owner} has ended but may still be working on ${datastore}`);
   const next = claimStep(found, { owner, ownerState: state, trigger, isMoot: isQuestionMoot(incident) });
   if (next === 'refused') awaitDecision(incident, { trigger, now: clock.now() });
   if (next !== 'take') return { claim: outcomes[next], ...(found && { claimedBy: found.owner }) };
@@ -120,9 +122,9 @@ const claimDatastore = async (
   return { claim: 'refused', ...(winner && { claimedBy: winner.owner }) };
 };
 
-/** `Reconcile` holds its claim only for seconds, so a run waits for the claim and is not turned away. */
+/** `Reconcile` holds the lock for only a few seconds, so a run waits for it instead of being rejected. */
 const awaitReconcile = (claim: Claim | undefined, datastore: string): void => {
-  if (claim && isReconcile(claim.owner)) throw new ReconcileAtWork(`${claim.owner} holds ${datastore}`);
+  if (claim && isReconcile(claim.owner)) throw new ReconcileAtWork(`${claim.owner} holds the lock on ${datastore}`);
 };
 
 const awaitDecision = (incident: Incident, { trigger, now }: { trigger: Run['trigger']; now: Date }): void => {

@@ -30,8 +30,8 @@ import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 
 /**
- * Task state `OpenRestore`: checks the request, chooses the backup, and says what would be done. Changes nothing; may
- * be retried.
+ * Task state `OpenRestore`: validates the request, chooses the backup, and plans the restore. Does not change anything.
+ * Safe to retry.
  */
 export const openRestore =
   (ports: RestorePorts, settings: Settings) =>
@@ -84,24 +84,26 @@ const refuseWrongRequest = (
   { cache, region, execution }: { cache: BackedUpCache; region: string; execution: string },
 ): void => {
   if (cache.replicationGroups[region] === undefined)
-    throw new InvalidRequest(`cache: ${name} is restored in ${Object.keys(cache.restore).join(', ')}`);
+    throw new InvalidRequest(`cache: ${name} can be restored only in ${Object.keys(cache.restore).join(', ')}`);
   if (clusterId !== undefined && !idsIn(cache, region).includes(clusterId))
     throw new InvalidRequest(`clusterId: in ${region}, ${name} has only ${idsIn(cache, region).join(' and ')}`);
   if (nodeType !== undefined && !traitsOf(cache).hasNodes)
-    throw new InvalidRequest(`nodeType: ${name} is serverless, and has no nodes; leave it out`);
+    throw new InvalidRequest(`nodeType: ${name} is serverless and has no nodes; omit this option`);
   if (accept && !existing)
-    throw new InvalidRequest('accept: only a move needs it; add "existing": true, or leave it out');
-  if (keepClients && existing)
-    throw new InvalidRequest('keepClients: "existing" moves the clients; leave out one of them');
+    throw new InvalidRequest(
+      'accept: this option applies only to an existing cluster; add "existing": true, or omit it',
+    );
+  if (keepClients && existing) throw new InvalidRequest('keepClients: "existing" moves the clients; omit one of them');
   const [other] = Object.entries({ backup, existing, test }).find(([, value]) => value) ?? [];
-  if (empty && other) throw new InvalidRequest(`empty: it does not go with "${other}"; leave out one of them`);
+  if (empty && other)
+    throw new InvalidRequest(`empty: this option cannot be combined with "${other}"; omit one of them`);
   if (!test) return;
   if (existing || clusterId !== undefined)
-    throw new InvalidRequest(`test: a test makes its own cluster; leave out "${existing ? 'existing' : 'clusterId'}"`);
+    throw new InvalidRequest(`test: a test creates its own cluster; omit "${existing ? 'existing' : 'clusterId'}"`);
   if (!isTestedIn(cache, region))
-    throw new InvalidRequest(`test: ${region} is the home of ${name}; start the test in ${refugeOf(cache)}`);
-  // The description of the cluster names the execution, and ElastiCache accepts only plain text there.
-  if (!/^[!-~]+$/.test(execution)) throw new InvalidRequest('test: the name of the execution must be ASCII');
+    throw new InvalidRequest(`test: ${region} is the home Region of ${name}; start the test in ${refugeOf(cache)}`);
+  // The cluster's description includes the execution name, and ElastiCache accepts only plain text there.
+  if (!/^[!-~]+$/.test(execution)) throw new InvalidRequest('test: the execution name must be ASCII');
 };
 
 export const openRestoreStep = step(

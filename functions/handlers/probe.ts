@@ -24,11 +24,11 @@ import { automationInForce } from '../state/automation-switch.ts';
 import { datastoresIn, type Subject } from '../state/observation.ts';
 
 const Input = z.object({
-  /** From the schedule: the time for which this invocation was planned. A wrong one must not stop the checks. */
+  /** From the schedule: the time that this invocation was scheduled for. An invalid value must not stop the checks. */
   scheduledAt: z.string().optional(),
-  /** From the queue: each body is the time at which a check is due. */
+  /** From the queue: each message body is the time at which a check is due. */
   Records: z.array(z.object({ body: z.string() })).optional(),
-  /** Limits the number of checks, for tests and for people. */
+  /** Limits the number of checks, for tests and manual invocations. */
   looks: z.number().int().min(1).max(6).optional(),
 });
 
@@ -48,19 +48,20 @@ type Used = Pick<
 >;
 
 /**
- * How soon after the start of a bad check a second one starts. If both are bad, the run starts that watches the outage.
- * The wait for a lost primary counts as part of this time, so both checks end before the next one of `fast` is due.
+ * How soon a second check starts after the start of a failed check. If both fail, a run starts to monitor the outage.
+ * This includes the wait for a lost primary, so that both checks finish before the next `fast` check is due.
  */
 const secondCheckMs = 5_000;
 
-/** Data needs some time to move, also after a check that was slow. */
+/** Gives data time to replicate, even after a slow check. */
 const minPauseMs = 1_000;
 
 /**
- * Reads and writes the caches, and publishes the evidence metrics. The schedule starts it every minute. It checks
- * `economy` at once. For `fast` it sends itself one delayed message for each check of the next minute, and sleeps
- * between checks only while no message arrives. A check that fails is logged, and the next one goes on. The missing
- * metric is what pages people. Every minute it also looks whether `Reconcile` still runs.
+ * Reads from and writes to the caches, and publishes the evidence metrics. The schedule invokes it every minute. It
+ * checks `economy` datastores immediately. For `fast` datastores, it sends itself one delayed message for each check in
+ * the next minute, and sleeps between checks only if messages are not arriving. A failed check is logged and does not
+ * stop the next one, because the missing metric is what triggers a page. It also verifies every minute that `Reconcile`
+ * is still running.
  */
 export const probe =
   (ports: Used, { config, region, queueUrl }: Settings) =>
@@ -92,7 +93,7 @@ const counted = async (checks: readonly Promise<number>[]): Promise<{ looked: nu
   looked: (await Promise.all(checks)).reduce((sum, count) => sum + count, 0),
 });
 
-/** Resolves to whether checks of the next minute are in the queue. */
+/** Resolves to whether the next minute's checks were queued. */
 const queueChecks = async ({ clock, log, queue }: Used, scheduledAt: string): Promise<boolean> => {
   const intervalMs = probeIntervalMs({ profile: 'fast' });
   const checks = checksToQueue(Date.parse(scheduledAt), { now: clock.now().getTime(), intervalMs });
@@ -106,7 +107,7 @@ const queueChecks = async ({ clock, log, queue }: Used, scheduledAt: string): Pr
   }
 };
 
-/** Sends no message, and never fails: SQS would deliver the message again, when it is too late. */
+/** Never sends a message, and never fails, because SQS would redeliver the message when it is too late. */
 const checkOnMessage = (ports: Used, subjects: readonly Checked[], body: string): readonly Promise<number>[] => {
   const dueAt = Date.parse(body);
   if (isOnTime(dueAt, ports.clock.now().getTime()))
@@ -115,7 +116,7 @@ const checkOnMessage = (ports: Used, subjects: readonly Checked[], body: string)
   return [];
 };
 
-/** In doubt it checks: a check too many costs little. */
+/** Runs the checks if it is unsure whether the queue is working, because an extra check costs little. */
 const checkUnlessQueued = async (ports: Used, subject: Checked, queueing: Promise<boolean>): Promise<number> => {
   const startedAt = ports.clock.now().getTime();
   const [isQueued, memory] = await Promise.all([
@@ -126,7 +127,7 @@ const checkUnlessQueued = async (ports: Used, subject: Checked, queueing: Promis
   return checkOften(ports, subject, { timer: { by: 'fallback' }, startedAt });
 };
 
-/** The checks have fixed times after the start, so that a slow one does not delay the later ones. */
+/** The checks run at fixed offsets from the start, so that a slow check does not delay the later ones. */
 const checkOften = async (
   ports: Used,
   subject: Checked,
@@ -138,7 +139,7 @@ const checkOften = async (
   for (let index = 0; index < total; index++) {
     const due = startedAt + index * intervalMs - ports.clock.now().getTime();
     if (due > 0) await ports.clock.sleep(due);
-    // The last check of a full minute leaves no time for another one, because the next invocation follows at once.
+    // The last check in a full minute leaves no time for a second one, because the next invocation follows immediately.
     checks += await check(ports, subject, { timer, mayRepeat: index < total - 1 || total === 1 });
   }
   return checks;
@@ -177,12 +178,12 @@ const checkAndConfirm = async (ports: Used, subject: Checked, { timer, mayRepeat
   if (badSince !== undefined) await startWatching(ports, subject, new Date(badSince));
 };
 
-/** If this fails, nothing is lost: the alarm and `Reconcile` start the same run later. */
+/** If this fails, nothing is lost, because the alarm and `Reconcile` start the same run later. */
 const startWatching = async (ports: Used, { here, name, datastore }: Subject, since: Date): Promise<void> => {
   const read = await ports.parameters.readSwitch(here, name);
   const { automation } = automationInForce(datastore.policy.automation, { read, now: ports.clock.now() });
   if (automation === 'off' || automation === 'unreadable') return;
-  await startRun(ports, { datastore: name, since, detail: 'two checks in a row failed' });
+  await startRun(ports, { datastore: name, since, detail: 'two consecutive checks failed' });
 };
 
 export const probeStep = step(

@@ -31,13 +31,12 @@ import { datastoreOf, type Observation } from '../state/observation.ts';
 type Used = EvidencePorts & Pick<Ports, 'log' | 'pager'>;
 
 /**
- * Task state `PromoteRegion`: reads everything again, and makes this Region the primary if the decision is still the
- * same.
+ * Task state `PromoteRegion`: re-reads all evidence, and makes this Region the primary if the decision is unchanged.
  *
- * One conditional write accepts the epoch and notes the call. Then ElastiCache is called once. That call is never sent
- * again, not even by a second invocation for the same execution: after any failure, `CheckPromotion` reads the result.
- * Only after a throttled call, which had no effect, is there another one, under a new epoch. If this Region is PRIMARY
- * already, nothing is called, and only the epoch for its publication is accepted.
+ * A single conditional write accepts the epoch and records the call, and then ElastiCache is called once. That call is
+ * never resent, even by a second invocation for the same execution. After any failure, `CheckPromotion` reads the
+ * result. The only exception is a throttled call, which had no effect and is retried with a new epoch. If this Region
+ * is already PRIMARY, no call is made, and only the epoch for its publication is accepted.
  */
 export const promoteRegion =
   (ports: Used, settings: Settings) =>
@@ -66,7 +65,7 @@ export const promoteRegion =
     return { ...promotionOf(intent, evidence.readAt), lastCheck: { decision, evidence } };
   };
 
-/** Waits for the last seconds of the policy's `persistence`. Everything is read again afterwards. */
+/** Waits out the last seconds of the policy's `persistence`. All evidence is re-read afterwards. */
 const waitForTheRest = async (
   { clock }: Used,
   { state, datastore }: { state: StepInput['state']; datastore: Datastore },
@@ -76,7 +75,10 @@ const waitForTheRest = async (
   await clock.sleep(Math.min(missingMs(evidence, datastore, clock.now().getTime()), maxMissingMs));
 };
 
-/** Nobody waits for this page, because the promotion is under way. If the page fails, `Reconcile` pages people. */
+/**
+ * Nothing waits for this page, because the promotion is already in progress. If the page fails, `Reconcile` pages
+ * instead.
+ */
 const pageBegan = async (ports: Used, facts: Omit<Parameters<typeof beganPage>[0], 'outage'>): Promise<void> => {
   const { datastore, evidence } = facts;
   const since = evidence.badSince ?? evidence.readAt;
@@ -96,11 +98,14 @@ interface Recheck {
 
 interface Confirmed {
   readonly kind: 'promote' | 'adopt';
-  /** The noted request that a promotion uses up. An adoption promotes nothing, so it needs no request and uses none. */
+  /**
+   * The recorded approval request that a promotion consumes. An adoption does not promote anything, so it neither needs
+   * nor consumes one.
+   */
   readonly approval?: ApprovalRequest;
 }
 
-/** Whether the second check still leads to what the first one decided, or to what people approved. */
+/** Verifies that the second check still leads to the original decision, or to the approved change. */
 const confirmed = (
   { run, observation, evidence, decision, now }: Recheck,
   answer: Approval | undefined,
@@ -112,8 +117,7 @@ const confirmed = (
   if (answer === undefined) return { kind: action };
   const doing = promotionProposed(run.datastore, { decision, evidence });
   const request = observation.incident.approval;
-  // The approval was used for a call that was throttled. The same approval covers the next attempt at the same
-  // promotion.
+  // The approval was used for a call that was throttled, and also covers the next attempt at the same promotion.
   if (refused && request?.usedAt !== undefined) {
     const { usedAt: _, ...open } = request;
     coveredBy(answer, { run, request: open, doing: { ...doing, epoch: request.asked.epoch }, now });

@@ -15,9 +15,9 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { readPublishedIn } from '../state/io/read-published.ts';
 
 /**
- * Task state `PruneBackups`: deletes backups of this Region that newer ones make unnecessary. While a cluster is being
- * created here, nothing is deleted, because ElastiCache may read the files. May be retried. The buckets keep a deleted
- * file for some days.
+ * Task state `PruneBackups`: deletes this Region's backups that newer ones have replaced. Nothing is deleted while a
+ * cluster is being created in this Region, because ElastiCache may be reading the files. Safe to retry. The buckets
+ * keep deleted files for several days.
  */
 export const pruneBackups =
   (ports: Pick<BackupPorts, 'clock' | 'clusters' | 'objects' | 'parameters'>, settings: Settings) =>
@@ -32,7 +32,7 @@ export const pruneBackups =
     const found = doubtingLeftClusters(await readBackups(ports, settings, backup.cache), valueIfAnswered(published));
     const needless = needlessBackups(found, { ...cache, now: ports.clock.now() });
     for (const { name, bucket, keys } of needless) {
-      // The manifest is deleted first. Without a manifest there is no backup, so half of a backup never looks complete.
+      // Delete the manifest first. A backup does not exist without it, so a partly deleted backup never looks complete.
       const manifest = manifestKey(name);
       if (keys.includes(manifest)) await ports.objects.remove(bucket, manifest);
       for (const key of keys.filter((each) => each !== manifest)) await ports.objects.remove(bucket, key);

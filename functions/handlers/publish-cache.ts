@@ -35,14 +35,14 @@ import { asReported } from '../state/targets.ts';
 type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'parameters' | 'records' | 'secrets' | 'topology'>;
 
 /**
- * Task state `PublishCache`: leads clients to the run's cluster, and writes through the published endpoint. If their
- * present cluster answers, or may serve them, a person has to decide: a request with `"existing": true` moves them all
- * the same. May be retried.
+ * Task state `PublishCache`: points clients to the run's cluster, and writes through the published endpoint. If their
+ * current cluster responds or may still be serving them, an operator has to decide: a request with `"existing": true`
+ * moves them anyway. Safe to retry.
  */
 export const publishCacheHere =
   (ports: Used, { config, region: here }: Settings) =>
   async ({ state: { restore } }: RestoreInput): Promise<CachePublished> => {
-    if (restore.test) throw new PublicationFailed('a test publishes nothing');
+    if (restore.test) throw new PublicationFailed('a test does not publish anything');
     const { cache: name, existing, servedBy } = restore;
     const own = subjectOf({ config, region: here }, name);
     const cluster = { region: here, id: clusterOfRun({ config, region: here }, restore) };
@@ -63,31 +63,31 @@ export const publishCacheHere =
         countBoth(ports, subject, { from: clusterOf(own.cache, inUse), to: cluster }),
         ports.topology.readMember(here, cluster.id).then(valueIfAnswered),
       ]);
-      const endpoint = member ? [`To look at ${cluster.id}, connect to ${addressOf(member)}.`] : [];
+      const endpoint = member ? [`To inspect ${cluster.id}, connect to ${addressOf(member)}.`] : [];
       return { ...stay, notes: [keysLine(to), keysLine(from), ...endpoint], degraded: [] };
     }
 
     const [member, inDns, releases] = await Promise.all([
       readMemberOf(ports, cluster),
       resolveRecord(ports, subject),
-      // A restore does not need the journal.
+      // A restore does not depend on the journal.
       attemptOrUnknown(() => readReleases(ports.journal, name)),
     ]);
     const move = valueIfAnswered(releases) ?? {};
     const parameter = parameterHere(subject, { ...cluster, member, move, floor: inDns.epoch, now: ports.clock.now() });
-    // Otherwise `WatchCaches` would take the parameter for a wrong edit, and send the clients back.
+    // Otherwise `WatchCaches` would treat the parameter as an invalid edit and send the clients back.
     if (!isSame(clusterNamedBy(own.cache, parameter), cluster))
-      throw new PublicationFailed(`the host ${targetOf(parameter)} does not show that it belongs to ${cluster.id}`);
-    // People lead clients away from a cluster that serves them. So this cluster has to take writes first.
+      throw new PublicationFailed(`the host ${targetOf(parameter)} cannot be identified as belonging to ${cluster.id}`);
+    // An operator is moving clients away from a working cluster, so the new cluster must accept writes first.
     const before = existing ? believedOf(await judgeParameters(ports, subject))?.parameter : undefined;
     const isServed = before !== undefined && before.primaryRegion === servedBy;
     const refusal = isServed ? await whyNotWritten(ports, { ...subject, parameter }) : undefined;
     if (refusal !== undefined)
       throw new PublicationFailed(
-        `${servedBy} serves clients, and a write to ${idIfNeeded(own.cache, cluster) ?? here} failed: ${refusal}`,
+        `${servedBy} is serving clients, and a write to ${idIfNeeded(own.cache, cluster) ?? here} failed: ${refusal}`,
       );
     const undone = await publishCache(ports, subject, parameter);
-    // A record that never followed the clients away is right again.
+    // A DNS record that never followed the clients away is now correct again.
     const degraded = inDns.host === targetOf(parameter) ? [] : undone;
     const failure = await whyNotWritten(ports, { ...subject, parameter });
     if (failure !== undefined)
@@ -97,7 +97,7 @@ export const publishCacheHere =
 
 const addressOf = ({ configuration, primary, port }: MemberView): string => `${configuration ?? primary}:${port}`;
 
-/** Writes through a published endpoint. Returns why that failed, or undefined. */
+/** Writes through a published endpoint. Returns the reason if the write fails, and undefined otherwise. */
 const whyNotWritten = async (ports: Used, { here, name, cache, parameter }: Published): Promise<string | undefined> => {
   const remote = valueIfAnswered(
     await touchCaches(loggingInTo(ports, clusterNamedBy(cache, parameter)), {

@@ -23,9 +23,9 @@ import { datastoreOf } from '../state/observation.ts';
 type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'log' | 'parameters' | 'secrets' | 'topology'>;
 
 /**
- * Task state `PublishParameters`: publishes this Region under the run's epoch in its own Parameter Store, and
- * with `announcePrimary` in its cache. Then asks the `Reconcile` of the other Regions to copy the parameter. May be
- * retried: the state `NudgeRegions` does so.
+ * Task state `PublishParameters`: publishes this Region with the run's epoch in its Parameter Store and, with
+ * `announcePrimary`, in its cache. It then asks `Reconcile` in the other Regions to copy the parameter. Safe to retry,
+ * which the `NudgeRegions` state does.
  */
 export const publishParameters =
   (ports: Used, { config, region: here }: Settings) =>

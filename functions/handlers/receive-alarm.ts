@@ -21,11 +21,12 @@ type Used = Pick<Ports, 'clock' | 'meter' | 'executions' | 'log' | 'monitoring' 
 type Answer = { readonly started: string } | { readonly ignored: IgnoredBecause };
 
 /**
- * The action of the composite alarm `primary-down`: starts the workflow if the alarm is ours and still true.
+ * The action of the `primary-down` composite alarm. Starts the workflow if the alarm belongs to this deployment and its
+ * condition is still true.
  *
- * The event is only a hint, so the states and data of the alarm's children are read back. Any number of copies of the
- * event start one execution. If the children cannot be read, this throws, and Lambda delivers the event again.
- * `Reconcile` checks every minute in any case.
+ * The event is only a hint, so the states and data of the child alarms are read back. Duplicate events start only one
+ * execution. If the child alarms cannot be read, this throws and Lambda redelivers the event. `Reconcile` also checks
+ * every minute regardless.
  */
 export const receiveAlarm =
   (ports: Used, { config, region }: Settings) =>
@@ -41,19 +42,24 @@ export const receiveAlarm =
       readPublishedIn(ports, { region, name: datastore }),
     ]);
     const inForce = automationInForce(policy.automation, { read, now: ports.clock.now() });
-    // If the switch is unreadable, the run starts nevertheless: an alarm comes only once, and the run reads the switch
-    // again before it acts.
+    // If the automation switch is unreadable, the run starts anyway, because an alarm fires only once and the run
+    // re-reads the switch before it acts.
     if (inForce.automation === 'off')
-      return ignore(ports, { because: 'SwitchedOff', detail: `the switch is ${describeSwitch(inForce)}`, datastore });
+      return ignore(ports, {
+        because: 'SwitchedOff',
+        detail: `the automation switch is ${describeSwitch(inForce)}`,
+        datastore,
+      });
 
-    // The alarm may come minutes after `Probe` has started a failover. A primary publishes no newer data for it.
+    // The alarm may fire minutes after `Probe` has started a failover, and a primary does not publish newer data for
+    // it.
     if (valueIfAnswered(published)?.primaryRegion === region)
       return ignore(ports, { because: 'NotConfirmed', detail: 'this Region is published as the primary', datastore });
 
     const children = [names.dataArrivingAlarm(datastore), names.primaryReachableAlarm(datastore)];
     const alarms = await ports.monitoring.readAlarms(region, children);
     if (alarms.outcome !== 'answered')
-      throw new Error(`the alarms of ${datastore} cannot be read back: ${alarms.detail}`);
+      throw new Error(`the alarms for ${datastore} cannot be read back: ${alarms.detail}`);
     const { holds, detail } = primaryDown(datastore, alarms.value, ports.clock.now().getTime());
     if (!holds) return ignore(ports, { because: 'NotConfirmed', detail, datastore });
 
@@ -63,7 +69,7 @@ export const receiveAlarm =
     return { started: name };
   };
 
-/** Logs and counts every alarm that is not acted on. Otherwise an ignored alarm would look like a healthy system. */
+/** Logs and counts every ignored alarm, which would otherwise look like a healthy system. */
 const ignore = (
   { meter, log }: Used,
   { because, detail, datastore }: { because: IgnoredBecause; detail: string; datastore: string },

@@ -38,11 +38,11 @@ import { forEvery } from '../state/io/for-every.ts';
 import { datastoresIn } from '../state/observation.ts';
 
 /**
- * Runs every minute, when a run has died, and when another Region nudges it. Observes the same things whatever happens.
- * Then takes at most one action per datastore towards published endpoints that agree with reality. Starts the workflow if
- * the situation is bad and no run is at work.
+ * Runs every minute, when a run has died, and when another Region nudges it. It always observes the same sources, and
+ * then takes at most one action per datastore to bring the published endpoints in line with reality. It starts the
+ * workflow if there is an outage and no run is in progress.
  *
- * A failure of one datastore never stops the others. If any datastore failed, the invocation fails at its end.
+ * One datastore's failure never blocks the others. If any datastore failed, the invocation fails at the end.
  */
 export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
   const failures = new Map<string, Failing>();
@@ -65,7 +65,7 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
       const now = ports.clock.now().getTime();
       const again = failedAgain(failing, { error: error instanceof Error ? error : new Error(String(error)), now });
       failures.set(name, again);
-      // A pass that saw clients served has nothing to page, and so needs no second observation.
+      // A pass that saw that clients can write has nothing to page, so it does not need a second observation.
       if (!wasServed)
         await pageOwnFailure(ports, pass, again).then((paged) => failures.set(name, paged), logUnsent(ports));
       throw error;
@@ -81,7 +81,8 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
     if (about === 'paging') return sendTestPage(ports, { deployment: settings.config, region: settings.region, by });
     if (about) {
       const { journal } = ports;
-      // The pause only words a page. The rest of the answer decides which standby takes over, and must not fail with it.
+      // The pause only affects a page's wording. The rest of the response decides which standby takes over, and must
+      // not fail because of it.
       const [memory, incident] = only
         ? await Promise.all([journal.readReconcile(only), attemptOrUnknown(() => journal.readIncident(only))])
         : [];
@@ -97,8 +98,8 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
 };
 
 /**
- * If no pass succeeds, nothing here promotes or publishes. If clients cannot be shown to be served either, people are
- * paged. Otherwise the alarm `reconcile-failing` is enough.
+ * While every pass fails, this Region cannot promote or publish. Pages if there is also no evidence that clients can
+ * write. Otherwise the `reconcile-failing` alarm is enough.
  */
 const pageOwnFailure = async (ports: ReconcilePorts, pass: Pass, failing: Failing): Promise<Failing> => {
   const { name, datastore, settings } = pass;
@@ -122,7 +123,7 @@ const pageOwnFailure = async (ports: ReconcilePorts, pass: Pass, failing: Failin
   return { ...failing, pagedAt: now };
 };
 
-/** A journal that remembers nothing, for an observation while the real journal may fail. */
+/** An empty journal, for observing while the real journal may be failing. */
 const withoutMemory = ({ journal }: ReconcilePorts): ReconcilePorts['journal'] => ({
   ...journal,
   readIncident: async (datastore): Promise<Incident> => ({ datastore }),

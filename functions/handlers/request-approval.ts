@@ -24,19 +24,19 @@ import { stopIfRedriven } from '../state/claim.ts';
 import { datastoreOf } from '../state/observation.ts';
 import { principalOf } from '../state/principal.ts';
 
-/** The workflow's state, and the task token for the answer. */
+/** The workflow's state, and the task token for the response. */
 export const RequestApprovalInput = z.preprocess(
   withRedrive,
   z.object({ state: RunState, redrive: Redrive, token: z.string().min(1) }),
 );
 
 /**
- * Task state `RequestApproval`: sends people the evidence, and the command for their answer.
+ * Task state `RequestApproval`: pages the evidence and the commands to respond.
  *
- * The workflow waits for the token, not for this function. The request is noted in the journal first, and replaces any
- * earlier one: an answer counts only for this request, and only once. The state is retried only if the function did not
- * run. Otherwise people would be asked twice, and only the last request would count. Meanwhile other runs may take the
- * claim, so that neither a person's own request nor a run that would promote has to wait.
+ * The workflow waits for the task token, not for this function. The request is first recorded in the journal and
+ * replaces any earlier one, so a response counts only for this request, and only once. The state is retried only if the
+ * function did not run, because approval would otherwise be requested twice and only the last request would count.
+ * Other runs may take the lock in the meantime, so that neither a manual run nor a run that would promote has to wait.
  */
 export const requestApproval =
   (ports: PagingPorts, { region, config }: Settings) =>
@@ -49,8 +49,9 @@ export const requestApproval =
     const { clock, journal } = ports;
     const { run, assessment, check } = state;
     stopIfRedriven({ run, redrive });
-    if (!assessment) throw new InvalidRequest('state.assessment: nothing was assessed that could be approved');
-    // Without the name of the person who started the run, nobody could approve: the approver must be somebody else.
+    if (!assessment) throw new InvalidRequest('state.assessment: there is no assessment to approve');
+    // The approver must be a different person, so nobody could approve without the name of the person who started the
+    // run.
     const starter = principalOf(run.requestedBy);
     if (needsSecondPerson(run, action) && 'problem' in starter)
       throw new InvalidRequest(`requestedBy: ${starter.problem}`);
@@ -60,7 +61,7 @@ export const requestApproval =
     const { evidence } = assessment;
     const asked = withLossMargin(proposedChange(action, state, assessment), policy);
     const request = requestOf(asked, { owner: run.execution.id, now: clock.now(), seconds: run.waits.approval });
-    if (!(await journal.ask(run.datastore, request))) throw new ClaimLost(`another run took ${run.datastore} over`);
+    if (!(await journal.ask(run.datastore, request))) throw new ClaimLost(`another run took over ${run.datastore}`);
     await pageOnce(ports, {
       datastore: run.datastore,
       topic: 'question',
@@ -90,7 +91,7 @@ const proposedChange = (
   assessment: NonNullable<RunState['assessment']>,
 ): Asked => {
   if (action === 'promote') return promotionProposed(run.datastore, assessment);
-  if (!check) throw new InvalidRequest('state.check: nothing was promoted that people could be asked to separate');
+  if (!check) throw new InvalidRequest('state.check: there is no promotion that a separation could follow');
   return separationProposed(run.datastore, { epoch: check.epoch, evidence: assessment.evidence });
 };
 

@@ -10,16 +10,16 @@ import { pager } from '../paging/io/pager.ts';
 import { RequestApprovalInput, requestApproval } from './request-approval.ts';
 
 /**
- * Task state `RequestSeparation`: the second question, whether this Region's cluster may leave its Global Datastore.
+ * Task state `RequestSeparation`: requests a second approval, for this Region's cluster to leave its Global Datastore.
  *
- * This question is asked and retried like the first one, but an answer to the first question does not count here.
- * Meanwhile the claim may be taken, so that `Reconcile` can publish a promotion that takes effect after all.
+ * It is sent and retried like the first request, but a response to the first request does not count for it. The lock
+ * may be taken in the meantime, so that `Reconcile` can publish a promotion that takes effect after all.
  */
 export const requestSeparation =
   (ports: PagingPorts, settings: Settings) =>
   async ({ state, redrive, token }: z.infer<typeof RequestApprovalInput>): Promise<{ askedPeople: true }> => {
     if (!state.check?.lastResort)
-      throw new InvalidRequest('state.check: no promotion came to an end that separation could follow');
+      throw new InvalidRequest('state.check: no promotion ended in a way that allows a separation');
     return requestApproval(ports, settings)({ state, redrive, action: 'separate', token });
   };
 

@@ -19,15 +19,16 @@ import { restartServices } from '../restart/io/restart-services.ts';
 import { watchServices } from '../restart/io/watch-services.ts';
 
 const Input = z.object({
-  /** Set in an event of Parameter Store. The event is only a hint: the parameter is read again. */
+  /** Set in a Parameter Store event. The event is only a hint, so the parameter is re-read. */
   detail: z.object({ name: z.string() }).optional(),
   about: z.literal(noteRequest.about).optional(),
 });
 
 /**
- * Restarts the ECS services of this Region when a host changes. An event of Parameter Store starts a pass for one
- * cache. The pass of each minute makes up for a lost event, and is the only one that watches the services and pages.
- * Passes may overlap and may be repeated. The switch is not read: it stops publications, and services follow those.
+ * Restarts this Region's ECS services when a host changes. A Parameter Store event starts a pass for one cache. The
+ * scheduled pass that runs every minute covers lost events, and is the only one that monitors the services and pages.
+ * Passes may overlap and are safe to repeat. The automation switch is not read, because it stops publications and
+ * services only follow those.
  */
 export const restart =
   (ports: RestartPorts, { config, region: here, installation }: Settings) =>
@@ -44,12 +45,12 @@ export const restart =
 
     const { gathering, failures } = await restartServices(ports, pass, caches);
     if (gathering.services.length > 0) {
-      // A timer may end a millisecond early.
+      // A timer may fire a millisecond early.
       await ports.clock.sleep(Math.max(0, gathering.until - ports.clock.now().getTime()) + 10);
       await restartServices(ports, pass, cachesOf(gathering.services));
     }
     if (!detail) await pageServices(ports, pass, await watchServices(ports, pass));
-    // The alarm `services-unwatched` pages if this lasts.
+    // The `services-unwatched` alarm fires if this persists.
     if (failures.length > 0) throw new Error(`a host could not be read: ${failures.slice(0, 3).join('; ')}`);
     return {};
   };

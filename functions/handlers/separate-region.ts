@@ -28,12 +28,12 @@ import { datastoreOf } from '../state/observation.ts';
 type Used = EvidencePorts & Pick<Ports, 'separation'>;
 
 /**
- * Task state `SeparateRegion`: the last resort, which needs the policy's permission and an approval. Reads everything
- * again. If nothing speaks against it, this Region's cluster leaves its Global Datastore, so that it takes writes on
- * its own.
+ * Task state `SeparateRegion`: the last resort, which requires both the policy's permission and an approval. It
+ * re-reads all evidence. If nothing blocks it, this Region's cluster leaves its Global Datastore so that it can accept
+ * writes independently.
  *
- * The write that uses up the approval also notes the call. Then ElastiCache is called once. The call is never sent
- * again, not even by a second invocation for the same execution: `CheckPromotion` reads the result.
+ * The write that consumes the approval also records the call, and then ElastiCache is called once. The call is never
+ * resent, even by a second invocation for the same execution. `CheckPromotion` reads the result.
  */
 export const separateRegion =
   (ports: Used, settings: Settings) =>
@@ -44,8 +44,9 @@ export const separateRegion =
     const datastore = datastoreOf(settings.config, run.datastore);
     const before = state.assessment?.evidence;
     const approval = parseApproval(state.separationApproval);
-    // The outage was confirmed before the promotion, and need not be again. Any sign that it is over stops the
-    // separation. The witness and the client alarms only serve to measure the loss as the question did.
+    // The outage was confirmed before the promotion and does not need to be confirmed again, but any sign that it has
+    // ended stops the separation. The witness and the client alarms are used only to measure the loss in the same way
+    // as the approval request did.
     const observation = await observeDatastore(ports, {
       here: region,
       name: run.datastore,
@@ -58,7 +59,7 @@ export const separateRegion =
       return { epoch: intent.epoch, calledAt: intent.separateCalledAt, approvedBy: approval.approvedBy };
 
     if (run.trigger === 'automatic' && !mayAct(observation.automation))
-      throw new SwitchedOff(`the switch of ${run.datastore} is ${describeSwitch(inForceOf(observation))}`);
+      throw new SwitchedOff(`the automation switch for ${run.datastore} is ${describeSwitch(inForceOf(observation))}`);
     const evidence = assessWithDns(observation, { ...run, badSince: before?.badSince });
     const doubt = separationDoubt(observation, evidence, { intent, failure: state.check?.failure });
     if (doubt !== undefined) throw new PlanChanged(`approved, but ${doubt}`);
@@ -68,11 +69,11 @@ export const separateRegion =
 
     const calledAt = now.toISOString();
     if (!(await ports.journal.setYielding(run.datastore, run.execution.id, false)))
-      throw new ClaimLost(`another run took ${run.datastore} over`);
+      throw new ClaimLost(`another run took over ${run.datastore}`);
     if (!(await ports.journal.noteSeparation(run.datastore, intent.epoch, { calledAt, approval: request })))
-      throw new ClaimLost(`the separation of ${region} may only be called by the run that holds the lock`);
+      throw new ClaimLost(`the separation of ${region} can be requested only by the run that holds the lock`);
     try {
-      // Noting the call may have taken so long that the evidence is too old.
+      // Recording the call may have taken so long that the evidence is too old.
       nowIfFresh(evidence, ports.clock.now());
       await ports.separation.separate({
         globalReplicationGroupId: datastore.globalReplicationGroupId,
@@ -80,7 +81,7 @@ export const separateRegion =
       });
     } catch (error) {
       const separateRefusedAt = ports.clock.now().toISOString();
-      // If this note fails too, the error of the call says more.
+      // If this write also fails, the call's error is the more useful one.
       if (wasWithoutEffect(error))
         await ports.journal.noteProgress(run.datastore, intent.epoch, { separateRefusedAt }).catch(() => undefined);
       throw error;

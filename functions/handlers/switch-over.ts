@@ -26,12 +26,12 @@ import { raiseFence } from '../switchover/io/fence.ts';
 import { behindFence } from '../switchover/io/hold-fence.ts';
 
 /**
- * Task state `SwitchOver`: moves a healthy primary to this Region. Reads everything again, and holds writes to the
- * primary back until every write that the primary acknowledged is here. Then calls ElastiCache once. The call is never
- * sent again: after any failure, `CheckPromotion` reads the result.
+ * Task state `SwitchOver`: moves a healthy primary to this Region. It re-reads all evidence, pauses writes to the
+ * primary until every acknowledged write has replicated to this Region, and then calls ElastiCache once. The call is
+ * never resent. After any failure, `CheckPromotion` reads the result.
  *
- * Everything is read before writes are held back. Afterwards our own writes would wait too, and that would look like an
- * outage.
+ * Everything is read before writes are paused, because the test writes would otherwise be paused too, which would look
+ * like an outage.
  */
 export const switchOver =
   (ports: EvidencePorts & Pick<Ports, 'executions' | 'log'>, settings: Settings) =>
@@ -43,14 +43,14 @@ export const switchOver =
     const owner = run.execution.id;
     if (noted?.owner === owner && !noted.refusedAt) return promotionOf(noted, observation.readAt);
 
-    // The replication lag that the trial's mark showed. The mark of the fence has to arrive as well.
+    // The replication lag that the trial's marker showed. The fence's marker also has to arrive.
     const trial = { lag: assessment?.evidence.move?.lag };
     const evidence = assessWithDns(observation, { ...run, changeSince: assessment?.changeSince, trial });
     const decision = decide(evidence, policy, ports.clock.now().getTime());
     if (decision.action !== 'promote') throw planChanged(decision.action, decision);
     const lastCheck = { decision, evidence };
 
-    // A run that people stopped must not move anything, but this function continues after the stop.
+    // A stopped run must not move anything, but this function keeps running after the execution is stopped.
     const stopIfStopped = async (): Promise<void> => {
       const state = await ownerStateOrUnknown(ports, observation.incident.claim);
       if (state !== 'alive')
@@ -59,13 +59,13 @@ export const switchOver =
         );
     };
     const call = async (raised?: Fence) => {
-      // People may have stopped the run because clients wait.
+      // An operator may have stopped the run because clients are waiting.
       await stopIfStopped();
       return promoteOnce(ports, { kind: 'switchover', owner, observation, evidence, ...(raised && { fence: raised }) });
     };
     if (run.fence === false) return { ...promotionOf(await call(), observation.readAt), lastCheck };
     await stopIfStopped();
-    // After a throttled call, the mark of the attempt before may still be here, and proves nothing for this one.
+    // After a throttled call, the previous attempt's marker may still be present, and proves nothing for this attempt.
     const raised = await raiseFence(ports, { observation, mark: `${owner}/${observation.readAt}` });
     const { intent, fence } = await behindFence(ports, { subject: observation, raised, call: () => call(raised) });
     return { ...promotionOf(intent, observation.readAt), fence, lastCheck };

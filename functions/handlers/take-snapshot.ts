@@ -12,24 +12,24 @@ import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 
 /**
- * Task state `TakeSnapshot`: lets ElastiCache back up the cluster, and checks whether the backup is done. The workflow
- * calls it until that is so. Each call reads before it acts, so that there is only one snapshot.
+ * Task state `TakeSnapshot`: asks ElastiCache to back up the cluster, and checks whether the snapshot is complete. The
+ * workflow polls it until it is. Each invocation reads before it acts, so that only one snapshot is created.
  */
 export const takeSnapshot =
   (ports: Pick<BackupPorts, 'clock' | 'objects' | 'snapshots'>, settings: Settings) =>
   async ({ state: { backup } }: BackupInput): Promise<Progress> => {
     const ids = sourcesIn(settings.config, cacheOf(settings.config, backup.cache), settings.region);
-    // A payload can choose only among the configured ids.
+    // A payload can only choose one of the configured IDs.
     const id = ids.find((each) => each === backup.source?.replicationGroupId) ?? ids[0];
-    if (!backup.source || id === undefined) throw new BackupFailed('clients do not use the cluster of this Region');
+    if (!backup.source || id === undefined) throw new BackupFailed('clients do not use the cluster in this Region');
     const found = await ports.snapshots.read(backup.name);
     if (!found && (await isComplete(ports, settings, backup.name))) return { isOver: true, detail: 'complete' };
-    // Runs that waited for a busy cluster without a limit would pile up.
+    // Runs would pile up if they waited indefinitely for a busy cluster.
     if (!found && backup.skipAt !== undefined && ports.clock.now().getTime() > Date.parse(backup.skipAt))
       return inTime(ports.clock, backup, { isOver: false, isSkipped: true, detail: `${id} was busy` });
     if (!found) await ports.snapshots.take(backup.name, id, backup.fromPrimary ? 'primary' : 'replica');
     if (found?.status.endsWith('failed'))
-      throw new BackupFailed(`ElastiCache could not make the snapshot ${backup.name}`);
+      throw new BackupFailed(`ElastiCache could not create the snapshot ${backup.name}`);
     return inTime(ports.clock, backup, { isOver: found?.status === 'available', detail: found?.status ?? 'begun' });
   };
 

@@ -12,15 +12,17 @@ import { resolveName, touchLocal, touchRemote } from '../redis/touch-cache.ts';
 import { cacheFailureOf } from '../shared/redis-errors.ts';
 
 /**
- * Reads and writes the caches, from within their network. Calls no AWS API. All parts run at once, and each waits
- * for at most 2 s. What could not be seen is part of the answer, so only an invalid request fails.
+ * Reads from and writes to the caches from inside their network. Does not call any AWS API. All parts run concurrently,
+ * and each waits for at most 2 s. Anything that could not be observed is reported in the response, so only an invalid
+ * request fails.
  */
 export const touchCache =
   (surroundings: Surroundings, { region, config }: Settings) =>
   async (request: TouchRequest, { requestId }: Invocation): Promise<TouchAnswer> => {
     const { local, remote, control, resolve } = request;
     const now = surroundings.clock.now;
-    // Such a cache has the heartbeat only for its backups. No caller must take it for data, whatever its release.
+    // This kind of cache has the heartbeat only for its backups. No caller, whatever its release, may mistake it for
+    // data.
     const { needsProof: omitsHeartbeat } = traitsOf({ ...config.backups?.[request.datastore] });
     const [atHome, afar, controlled, names] = await Promise.all([
       local &&

@@ -8,10 +8,10 @@ import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 
 /**
- * Task state `TryAlarmPath`: forces the two alarms behind `primary-down`. Then checks that `ReceiveAlarm` is invoked,
- * reads the data back, and ignores the alarm as `NotConfirmed`. So the path from an alarm to the workflow is tested
- * without an outage. The workflow polls. CloudWatch corrects a forced alarm at its next evaluation, so each call forces
- * the alarms again.
+ * Task state `TryAlarmPath`: forces the two child alarms of `primary-down` into ALARM, and then checks that
+ * `ReceiveAlarm` is invoked, reads the data back, and ignores the alarm as `NotConfirmed`. This tests the path from an
+ * alarm to the workflow without an outage. The workflow polls it. CloudWatch resets a forced alarm at its next
+ * evaluation, so each invocation forces the alarms again.
  */
 export const tryAlarmPath =
   ({ clock, rehearsal }: Pick<Ports, 'clock' | 'rehearsal'>) =>
@@ -24,8 +24,7 @@ export const tryAlarmPath =
     const reason = `game day ${day.execution.name}: nothing is wrong`;
     const data = names.dataArrivingAlarm(day.datastore);
     const reach = names.primaryReachableAlarm(day.datastore);
-    // `replication-broken` pages if no data arrives while the primary is reachable. In this order, that is never the
-    // case.
+    // `replication-broken` fires if no data arrives while the primary is reachable. This order avoids that combination.
     const [first, second] = isOver ? [data, reach] : [reach, data];
     await rehearsal.forceAlarm(first, isOver ? 'OK' : 'ALARM', reason);
     await rehearsal.forceAlarm(second, isOver ? 'OK' : 'ALARM', reason);

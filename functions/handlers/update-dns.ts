@@ -20,9 +20,10 @@ import { datastoreOf } from '../state/observation.ts';
 type Used = Pick<Ports, 'clock' | 'flags' | 'journal' | 'parameters' | 'records' | 'topology'>;
 
 /**
- * Task state `UpdateDns`: points the DNS record to this Region, and writes the epoch beside it, in one batch. May be
- * retried: a record that is right already is left alone. Route 53's control plane is in us-east-1, so a failure here
- * never stops the run. After a failure, the refuge of `dns.takeover` raises its flag at once.
+ * Task state `UpdateDns`: points the DNS record to this Region and writes the epoch record in the same batch. Safe to
+ * retry, because a record that is already correct is left unchanged. The Route 53 control plane is in us-east-1, so a
+ * failure in this state never stops the run. After a failure, the `dns.takeover` Region raises its takeover flag
+ * immediately.
  */
 export const updateDns =
   (ports: Used, { config, region: here }: Settings) =>

@@ -28,11 +28,12 @@ import { proveFence, renewFence } from '../switchover/io/fence.ts';
 type Used = Pick<Ports, 'clock' | 'functions' | 'parameters' | 'secrets'>;
 
 /**
- * Task state `VerifyCutover`: reads the parameter back, and writes and reads through exactly the endpoint in it.
+ * Task state `VerifyCutover`: reads the parameter back, and then writes and reads through the exact endpoint that it
+ * contains.
  *
- * Only the parameter, the cache, or a switchover that ElastiCache took back can make it fail. If the DNS record or the
- * key in the cache could not be changed, that is a difference, which degrades the outcome. Changes nothing but a canary
- * key, the heartbeat and the fence of a switchover. May be retried.
+ * It fails only because of the parameter, the cache, or a switchover that ElastiCache reverted. A DNS record or a key
+ * in the cache that could not be updated is a difference, which degrades the outcome. Changes only a canary key, the
+ * heartbeat and a switchover's fence. Safe to retry.
  */
 export const verifyCutover =
   (ports: Used, { config, region: here }: Settings) =>
@@ -50,13 +51,13 @@ export const verifyCutover =
     if (read.outcome !== 'answered')
       throw new VerificationFailed(`the parameter could not be read back: ${read.detail}`);
     if (!read.value || !samePublished(read.value, wanted))
-      throw new VerificationFailed('the parameter does not hold what was published');
+      throw new VerificationFailed('the parameter does not contain the published value');
 
     const subject = { here, name: run.datastore, datastore };
     const announcement = await writeThrough(ports, subject, read.value);
     const verifiedAt = ports.clock.now().toISOString();
     const fence = await endFence(ports, subject, { state, parameter: read.value });
-    // Some seconds have passed. The fence may be broken because the new primary has failed since.
+    // A few seconds have passed, and the fence may be broken because the new primary has since failed.
     if (fence?.broken !== undefined) await writeThrough(ports, subject, read.value);
     const { differences, ...codes } = differencesOf(state);
     const unannounced = announcement && whyUnannounced(announcement, wanted.epoch);
@@ -69,17 +70,18 @@ export const verifyCutover =
   };
 
 /**
- * Writes as clients do, and returns what the key in the cache says. Throws `VerificationFailed` if the write fails.
+ * Writes the way that clients do, and returns the value of the key in the cache. Throws `VerificationFailed` if the
+ * write fails.
  *
- * Also writes the first heartbeat of the new primary. `Probe` may come two minutes later. If this Region were lost
- * before that, the reported loss would count from the last heartbeat of the previous primary.
+ * Also writes the new primary's first heartbeat, because `Probe` may not run for another two minutes. If this Region
+ * were lost before then, the reported loss would count from the previous primary's last heartbeat.
  */
 const writeThrough = async (
   ports: Used,
   { here, name, datastore }: Subject,
   published: PublishedEndpoint,
 ): Promise<Announcement | undefined> => {
-  // The parameter holds exactly what this run built from ElastiCache's answer.
+  // The parameter contains exactly what this run built from ElastiCache's response.
   const parameter = asReported(published);
   const touched = await touchCaches(ports, { here, name, datastore, parameter, ownParameter: parameter, beat: true });
   const remote = valueIfAnswered(touched)?.remote;
@@ -89,14 +91,14 @@ const writeThrough = async (
 };
 
 /**
- * How long to wait until the old primary has learned that it is a replica, which may be some seconds after the
- * promotion. Clients no longer wait at this point.
+ * How long to wait for the old primary to become a replica, which may be a few seconds after the promotion. Clients are
+ * no longer waiting at this point.
  */
 const demotedWithinMs = 15_000;
 
 /**
- * Ends a switchover, after clients were led here. The old primary keeps its fence until it is a replica, because that
- * shows whether any write was lost. If the old primary is too late, its fence ends by itself.
+ * Finishes a switchover after clients have been pointed to this Region. The old primary keeps its fence until it is a
+ * replica, because that shows whether any writes were lost. If it takes too long, its fence expires automatically.
  */
 const endFence = async (
   ports: Used,

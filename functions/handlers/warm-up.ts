@@ -16,18 +16,19 @@ import { hourMs, timeOf } from '../shared/time.ts';
 const Answer = z.object({ done: z.boolean() });
 
 /**
- * How long warming up may take. A cache that is not warm by then will not get warm, and its clients wait all the while.
+ * The time limit for warming up. A cache that is not warm by then never will be, and its clients are waiting the whole
+ * time.
  */
 const maxWarmUpMs = 2 * hourMs;
 
 /**
- * Task state `WarmUp`: calls the user's function, which fills the restored cache with what matters and deletes what
- * must not return. The workflow calls it until the user's function answers `{"done": true}`.
+ * Task state `WarmUp`: invokes the user's function, which loads important data into the restored cache and deletes data
+ * that must not come back. The workflow polls it until the user's function returns `{"done": true}`.
  */
 export const warmUp =
   (ports: Pick<BackupPorts, 'clock' | 'hooks' | 'topology'>, { config, region: here }: Settings) =>
   async ({ state: { restore, warm } }: RestoreInput): Promise<WarmedUp> => {
-    if (restore.test) throw new WarmUpFailed('a test calls no function of yours');
+    if (restore.test) throw new WarmUpFailed('a test does not invoke your warmUp function');
     const { cache: name, manifest, empty } = restore;
     const cache = cacheOf(config, name);
     const hook = cache.restore[here]?.warmUp;
@@ -35,7 +36,7 @@ export const warmUp =
     const since = warm?.since ?? now.toISOString();
     if (hook === undefined) return { isOver: true, since };
     if (now.getTime() - Date.parse(since) > maxWarmUpMs)
-      throw new WarmUpFailed(`${hook} has not finished since ${timeOf(since)}`);
+      throw new WarmUpFailed(`${hook} started at ${timeOf(since)} and has not finished`);
 
     const id = clusterOfRun({ config, region: here }, restore);
     const { primary, configuration, port } = await readMemberOf(ports, { region: here, id });
@@ -46,11 +47,12 @@ export const warmUp =
         backup: manifest?.backup,
         dataFrom: manifest?.dataFrom,
         keys: manifest?.keys,
-        // A function that adds what has changed since `dataFrom` then adds everything.
+        // A function that loads everything that changed since `dataFrom` will then load everything.
         ...(empty && { empty, dataFrom: emptyDataFrom, keys: 0 }),
       }),
     );
-    if (!answer.success) throw new WarmUpFailed(`${hook} must answer {"done": true}, or false to be called again`);
+    if (!answer.success)
+      throw new WarmUpFailed(`${hook} must return {"done": true}, or {"done": false} to be called again`);
     return { isOver: answer.data.done, since };
   };
 

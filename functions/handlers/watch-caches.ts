@@ -25,8 +25,8 @@ import { forEvery } from '../state/io/for-every.ts';
 const Input = z.object({});
 
 /**
- * Runs every minute, and checks each cache that this Region holds or restores. A failure of one cache never stops the
- * others. If any cache failed, the invocation fails after all were checked.
+ * Runs every minute and checks each cache that this Region hosts or can restore. One cache's failure never blocks the
+ * others. If any cache failed, the invocation fails after all have been checked.
  */
 export const watchCaches = (ports: WatchPorts, settings: Settings) => (): Promise<Record<string, string>> => {
   const shared = { ...ports, restores: askingOnce(ports.restores) };

@@ -21,13 +21,13 @@ import { datastoreOf } from '../state/observation.ts';
 
 type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'monitoring' | 'parameters' | 'secrets' | 'topology'>;
 
-/** How long clients may need to connect to the new primary, once its name resolves. */
+/** How long clients may need to connect to the new primary after its name resolves. */
 const reconnectMs = 30_000;
 
 /**
- * Task state `WatchSoak`: while the primary is away from home, writes through the published endpoint as clients do, and
- * reads the client alarms. An alarm ends the soak early, unless the move raised it. So does a move by somebody else.
- * Changes nothing but a key that expires. The workflow polls.
+ * Task state `WatchSoak`: while the primary is outside its home Region, writes through the published endpoint like a
+ * client and reads the client alarms. The soak ends early if an alarm fires for a reason other than the move, or if
+ * something else moves the primary. Changes only an expiring key. The workflow polls it.
  */
 export const watchSoak =
   (ports: Used, { config, region: here }: Settings) =>

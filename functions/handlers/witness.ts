@@ -7,15 +7,15 @@ import { step } from '../middleware/step.ts';
 import type { CallResult, MemberView, Ports } from '../ports.ts';
 
 /**
- * Checks a Region's ElastiCache API from a Region without members, and this Region's own API at the same time. If its
- * own API does not answer either, the witness has no opinion. Changes nothing.
+ * Checks a Region's ElastiCache API from a Region without members, and checks the local API at the same time. If the
+ * local API does not respond either, the result is unknown. Does not change anything.
  */
 export const witness =
   ({ topology, clock }: Pick<Ports, 'topology' | 'clock'>, { region: here }: Settings) =>
   async ({ region, replicationGroupId }: WitnessRequest): Promise<WitnessAnswer> => {
     const [there, self] = await Promise.all([
       topology.readMember(region, replicationGroupId),
-      // This group does not exist here. The test is whether the API answers at all.
+      // This replication group does not exist in this Region. The call only tests whether the API responds.
       topology.readMember(here, replicationGroupId),
     ]);
     return { seenAt: clock.now().getTime(), region, ...opinion(there, { here, self }) };
@@ -27,11 +27,11 @@ const opinion = (
 ): Pick<WitnessAnswer, 'api' | 'status' | 'detail'> => {
   if (there.outcome === 'answered')
     return { api: 'alive', status: there.value.status, detail: `the cluster is ${there.value.status}` };
-  if (there.outcome === 'refused') return { api: 'alive', detail: `a refusal: ${there.detail}` };
+  if (there.outcome === 'refused') return { api: 'alive', detail: `it responded with an error: ${there.detail}` };
   if (there.outcome === 'unknown') return { api: 'unknown', detail: there.detail };
   if (self.outcome === 'answered' || self.outcome === 'refused')
-    return { api: 'dark', detail: `no answer, while the same API in ${here} answers: ${there.detail}` };
-  return { api: 'unknown', detail: `no answer, nor from the same API in ${here}: ${self.detail}` };
+    return { api: 'dark', detail: `no response, although the same API in ${here} responds: ${there.detail}` };
+  return { api: 'unknown', detail: `no response, and none from the same API in ${here} either: ${self.detail}` };
 };
 
 export const witnessStep = step(WitnessRequest, { topology: topologyAskedOnce, clock }, witness);

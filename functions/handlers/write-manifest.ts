@@ -25,19 +25,20 @@ import { readPublishedIn } from '../state/io/read-published.ts';
 type Used = Pick<BackupPorts, 'clusters' | 'journal' | 'objects' | 'parameters' | 'snapshots'>;
 
 /**
- * Task state `WriteManifest`: writes what the backup holds, which completes the backup, and deletes ElastiCache's own
- * snapshot. May be retried, because it writes the same again. Only a snapshot that hides its shards is deleted first: a
- * failure in between costs that backup, which is better than a manifest that lacks a file.
+ * Task state `WriteManifest`: writes the manifest, which completes the backup, and deletes the ElastiCache snapshot.
+ * Safe to retry, because it writes the same manifest again. A snapshot that hides its shards is the only kind that is
+ * deleted first. A failure in between loses that backup, which is better than a manifest with a missing file.
  */
 export const writeManifest =
   (ports: Used, settings: Settings) =>
   async ({ state: { backup } }: BackupInput): Promise<Written> => {
     const bucket = namesIn(settings.config).backupBucket(settings.region);
     const { name, cache, accept } = backup;
-    // Before the manifests, because another run deletes the snapshot once it has written the manifest.
+    // Read the snapshot before the manifests, because another run deletes it after writing the manifest.
     const snapshot = await ports.snapshots.read(name);
     const found = await readBackups(ports, settings, cache);
-    // An earlier attempt may have written it, or another run of the same minute. Only `accept` changes it then.
+    // An earlier attempt, or another run in the same minute, may already have written the manifest. Only `accept`
+    // changes it then.
     const written = found.find((each) => each.name === name && each.bucket === bucket)?.manifest;
     const { isQuiet, ...judged }: Written =
       written ?? (await describe(ports, settings, { backup, bucket, snapshot, found }));
@@ -60,11 +61,11 @@ const describe = async (
   { backup, bucket, snapshot, found }: Exported,
 ): Promise<Written> => {
   const { name, cache, source, afterMove } = backup;
-  if (!snapshot || !source) throw new BackupFailed(`the snapshot ${name} is gone`);
-  // ElastiCache refuses this while it exports, even if it does not show that. The workflow then tries again.
+  if (!snapshot || !source) throw new BackupFailed(`the snapshot ${name} no longer exists`);
+  // ElastiCache rejects the deletion during an export, even if its status does not show one. The workflow then retries.
   if (snapshot.hidesShards) await ports.snapshots.remove(name);
   const subject = subjectOf({ config, region }, cache);
-  // Only the files are needed. A backup that is made without the rest is better than none.
+  // Only the files are required. A backup without the other details is better than no backup.
   const [listed, group, tags, losses, inUse] = await Promise.all([
     ports.objects.list(bucket, name),
     attempt(() => ports.clusters.read(source.replicationGroupId)).then(valueIfAnswered),
@@ -80,7 +81,7 @@ const describe = async (
   return { ...manifest, ...(left ?? judgeBackup(manifest, history)) };
 };
 
-/** A quick backup of a datastore may end before the loss that preceded it is paged. */
+/** A quick backup of a datastore may finish before the preceding key loss has been paged. */
 const readSeenLosses = async ({ journal }: Used, subject: Subject, id: string): Promise<readonly Loss[]> => [
   ...(await readLosses(journal, holderOf(subject, id))),
   ...(subject.kind === 'copy' ? freshLosses(await journal.readProbe(subject.datastore)) : []),
