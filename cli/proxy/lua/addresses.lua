@@ -1,24 +1,25 @@
 -- Finds each member's address.
 --
 -- After a reload or a soft stop, the old process keeps its connections, but HAProxy no longer resolves names for it.
--- So the old process asks its successor.
+-- The old process therefore gets the addresses from its successor.
 local clock = require('clock')
 local facts = require('facts')
 local settings = require('settings')
 
 local addresses = {}
 
--- ECS and Kubernetes give a container this long to stop, unless they are told otherwise.
-local ALONE_S = 30
+-- The default time that ECS and Kubernetes give a container to stop.
+local MAX_ISOLATION_S = 30
 local SOCKET = settings.sockets .. 'addresses'
 
-local told = {}
-local alone_since
+local received = {}
+local isolated_since
 
--- The address and port, or nil while DNS has not resolved the name. HAProxy then has the address 0.0.0.0, or none.
-function addresses.of(member) return told[member.region] or member.check_server:get_addr():match('^[^0].*:%d+$') end
+-- Returns the address and port, or nil until DNS has resolved the name. Until then, HAProxy reports 0.0.0.0 or no
+-- address.
+function addresses.of(member) return received[member.region] or member.check_server:get_addr():match('^[^0].*:%d+$') end
 
--- The answer to an older process: one word for each member with an address.
+-- Formats the response to an older process, with one word for each member that has an address.
 function addresses.listed(members)
   local words = {}
   for region, member in pairs(members) do
@@ -37,18 +38,18 @@ local function read_line(socket)
   return line
 end
 
--- Takes the addresses of the newest process, if there is one.
+-- Fetches the addresses from the latest process, if there is one.
 function addresses.ask_successor()
   local socket = core.tcp()
-  local is_answered, line = pcall(read_line, socket)
+  local has_responded, line = pcall(read_line, socket)
   socket:close()
-  alone_since = not is_answered and (alone_since or clock()) or nil
-  for region, address in (is_answered and line or ''):gmatch('(%S+)=(%S+)') do
-    told[region] = address
+  isolated_since = not has_responded and (isolated_since or clock()) or nil
+  for region, address in (has_responded and line or ''):gmatch('(%S+)=(%S+)') do
+    received[region] = address
   end
 end
 
--- Whether this process has been without news of addresses for too long. Nor could it open a health check again.
-function addresses.are_outdated() return alone_since ~= nil and clock() - alone_since > ALONE_S end
+-- Whether this process has not received addresses for too long. In that case, it cannot reopen a health check either.
+function addresses.are_outdated() return isolated_since ~= nil and clock() - isolated_since > MAX_ISOLATION_S end
 
 return addresses

@@ -1,6 +1,6 @@
--- Keeps the highest epoch across a restart, if PROXY_EPOCH_FILE names a file. No fault of the file stops the proxy.
+-- Persists the highest epoch across restarts if PROXY_EPOCH_FILE is set. A problem with the file never stops the proxy.
 --
--- The file has three lines: its format, the members' endpoints, and the epoch. Readers ignore whatever follows.
+-- The file has three lines: the format, the members' endpoints, and the epoch. Anything after them is ignored.
 local epoch = require('epoch')
 local log = require('log')
 local settings = require('settings')
@@ -13,7 +13,7 @@ local path, members = settings.epoch_file, settings.members
 local saved
 local retry_at = 0
 
--- The epochs of other members say nothing about these.
+-- Ignores an epoch that was saved for a different set of members.
 function epoch_file.read()
   local file = path and io.open(path)
   if not file then return nil end
@@ -29,7 +29,7 @@ function epoch_file.read()
   return found
 end
 
--- One write without truncating leaves no empty file after a crash, and needs no writable folder.
+-- Writes once without truncating, which never leaves an empty file after a crash and does not need a writable folder.
 local function write(text)
   local file, why = io.open(path, 'r+')
   if not file then file, why = io.open(path, 'w') end
@@ -40,7 +40,7 @@ local function write(text)
   return file:close()
 end
 
--- File operations block HAProxy, so this writes only a change.
+-- File operations block HAProxy, so this writes only when the epoch has changed.
 function epoch_file.keep(highest, now)
   if not path or not highest or highest.text == saved or now < retry_at then return end
   local is_written, why = write(('%s\n%s\n%s\n'):format(FORMAT, members, highest.text))

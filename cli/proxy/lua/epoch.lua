@@ -1,7 +1,7 @@
--- An epoch, such as "2 us-west-2", names the primary. The counter is compared first, then the name of the Region.
+-- An epoch, such as "2 us-west-2", identifies the primary. Epochs are compared by counter and then by Region name.
 local epoch = {}
 
--- Returns nil for any other text.
+-- Returns nil if the text is not an epoch.
 function epoch.parse(text)
   if not text or #text > 48 then return nil end
   local digits, region = text:match('^(%d+) (%l%l%l?%l?%-[%l-]+%-%d)$')
@@ -16,7 +16,7 @@ function epoch.higher(a, b)
   return a.region >= b.region and a or b
 end
 
--- The highest value of a table, or nil if it is empty.
+-- Returns the highest epoch in a table, or nil if the table is empty.
 function epoch.highest(epochs)
   local highest
   for _, each in pairs(epochs) do

@@ -1,4 +1,4 @@
--- Makes HAProxy follow the key that names the primary. Lua only steers: it sees none of the application's bytes.
+-- Makes HAProxy follow the key that identifies the primary. Lua only controls routing and never sees application data.
 local addresses = require('addresses')
 local admission = require('admission')
 local facts = require('facts')
@@ -8,14 +8,14 @@ local settings = require('settings')
 local steering = require('steering')
 
 local CHECK_MS = 250
--- After a refused login or certificate, each check costs the cache a TLS handshake.
+-- After an authentication or certificate failure, every check costs the cache a new TLS handshake.
 local REFUSED_MS = 1000
 local POLL_MS = 100
 
--- After a reload or a soft stop, the old process steers its connections until the last one has ended.
+-- After a reload or a soft stop, the old process keeps routing its connections until the last one has closed.
 local is_finished = false
 
-local function see_off()
+local function drain_on_stop()
   while core.get_info().Stopping ~= 1 do
     core.msleep(CHECK_MS)
   end
@@ -43,7 +43,7 @@ local function supervise(member)
 end
 
 local function watch_health(member)
-  -- At the start, the answer from DNS may be on its way.
+  -- At startup, the DNS response may still be pending.
   for _ = 1, facts.SILENT_S * 1000, POLL_MS do
     if not member.address then core.msleep(POLL_MS) end
   end
@@ -51,13 +51,13 @@ local function watch_health(member)
     local moved_at = member.moved_at
     local result = health_check.run(member)
     note_address(member)
-    -- The result may be from either node.
+    -- If the address changed during the check, the result could be from either node.
     if member.moved_at == moved_at then
       steering.note_check(member, result)
       core.msleep((member.socket or member.state == 'silent') and CHECK_MS or REFUSED_MS)
     end
   end
-  -- An open connection would keep the process alive, also one from the checks of an even older process.
+  -- Any open connection would keep the process alive, including one from the checks of an even older process.
   health_check.close(member)
   member.check_server:shut_sess()
 end
@@ -77,7 +77,7 @@ core.register_task(function()
     core.register_task(function() supervise(member) end)
     core.register_task(function() watch_health(member) end)
   end
-  see_off()
+  drain_on_stop()
 end)
 
 core.register_fetches('note_end_of_check', function(txn, region)

@@ -1,4 +1,4 @@
--- Asks one member for the key and its role, over a lasting connection.
+-- Queries one member for the key and its role over a persistent connection.
 local clock = require('clock')
 local epoch = require('epoch')
 local facts = require('facts')
@@ -7,13 +7,13 @@ local settings = require('settings')
 local health_check = {}
 
 local KEY = 'failover:primary'
--- Lua's socket hangs, despite its timeout, once a reply fills HAProxy's buffer.
-local LONGEST_REPLY_BYTES = 8192
-local LONGEST_CHECK_S = 4
--- More than any epoch has.
+-- Lua's socket hangs, despite its timeout, if a reply fills HAProxy's buffer.
+local MAX_REPLY_BYTES = 8192
+local MAX_CHECK_S = 4
+-- Longer than any valid epoch.
 local KEY_BYTES = 64
 local FULL = { state = 'failing', detail = 'refuses new connections: max number of clients reached' }
--- With TLS, a full server closes the connection before it can say why.
+-- With TLS, a server at its connection limit closes the connection before it can send the error.
 local CLOSING = {
   state = 'closing',
   detail = 'closes new connections without an answer: it may have its max number of clients, or access.tls may be wrong',
@@ -22,7 +22,7 @@ local UNCHECKED = { state = 'silent', detail = 'cannot be checked, because this 
 
 local user, password = settings.user, settings.password
 
-local function encoded(words)
+local function encode_command(words)
   local text = '*' .. #words .. '\r\n'
   for _, word in ipairs(words) do
     text = text .. '$' .. #word .. '\r\n' .. word .. '\r\n'
@@ -34,29 +34,30 @@ end
 local function receive_line(socket)
   local line = ''
   while line:sub(-2) ~= '\r\n' do
-    assert(#line < LONGEST_REPLY_BYTES)
+    assert(#line < MAX_REPLY_BYTES)
     line = line .. assert(socket:receive(1))
   end
   return line:sub(1, -3)
 end
 
--- Returns the reply, or nil and the code of the server's error. Raises an error if no reply comes.
+-- Returns the reply, or nil and the server's error code. Raises an error if there is no reply.
 local function call(socket, words)
-  socket:send(encoded(words))
+  socket:send(encode_command(words))
   local kind, rest = receive_line(socket):match('^([-+$])(.+)')
   if assert(kind) == '+' then return rest end
-  -- The server says this unasked, and closes the connection.
+  -- The server sends this error unprompted and then closes the connection.
   if kind == '-' and rest:find('^ERR max number of clients') then error(FULL) end
   if kind == '-' then return nil, rest:match('^%u*') end
   if rest == '-1' then return nil end
   local size = tonumber(rest)
-  if size > LONGEST_REPLY_BYTES then return nil, 'TOOLONG' end
+  if size > MAX_REPLY_BYTES then return nil, 'TOOLONG' end
   local bytes = assert(socket:receive(size + 2))
   assert(#bytes == size + 2)
   return bytes:sub(1, size)
 end
 
--- The reply to AUTH is ignored. A cache without a login refuses AUTH, and any other cache refuses the next command too.
+-- The reply to AUTH is ignored. A cache without authentication rejects AUTH, and if the credentials are wrong, the next
+-- command is rejected too.
 local function connect(member)
   member.socket, member.failure = core.tcp(), nil
   member.socket:settimeout(facts.SILENT_S)
@@ -64,7 +65,7 @@ local function connect(member)
   if password then call(member.socket, user and { 'AUTH', user, password } or { 'AUTH', password }) end
 end
 
-local function refusal(code)
+local function classify_error(code)
   if code == 'NOAUTH' and password then
     return 'refused', "refuses the proxy's login: wrong password or user. Check CACHE_PASSWORD and CACHE_USER"
   end
@@ -73,8 +74,8 @@ local function refusal(code)
   return 'failing', 'answers with the error ' .. code
 end
 
--- A long value is read only in part, or each check would make the server copy all of it. GETRANGE comes second, because
--- ElastiCache counts each refused command, and the user may lack that one.
+-- Reads only part of a long value, so that the server does not copy all of it on every check. GETRANGE is not tried
+-- first, because the user may lack that permission and ElastiCache counts every rejected command.
 local function read_key(member)
   if member.has_long_key then
     local value = call(member.socket, { 'GETRANGE', KEY, '0', tostring(KEY_BYTES - 1) })
@@ -85,7 +86,7 @@ local function read_key(member)
   return value, code
 end
 
-local function described(role, found, replication)
+local function describe_member(role, found, replication)
   local key = found and 'its key names ' .. found.region or 'has no valid key ' .. KEY
   local link = replication:find('master_link_status:down', 1, true) and '. Its link to the primary is down' or ''
   return ('is a %s, and %s%s'):format(role, key, link)
@@ -96,7 +97,7 @@ local function ask(member)
   local replication, role_error = call(member.socket, { 'INFO', 'replication' })
   local value, key_error = read_key(member)
   local result = { epoch = epoch.parse(value) }
-  -- A promotion and its key may both have come after the role was read.
+  -- Reread the role, because a promotion and its key update may both have happened after the role was read.
   if result.epoch and member.epoch and result.epoch.text ~= member.epoch.text then
     replication, role_error = call(member.socket, { 'INFO', 'replication' })
   end
@@ -104,17 +105,18 @@ local function ask(member)
   local is_garbled = key_error == 'WRONGTYPE' or key_error == 'TOOLONG'
   local code = not is_garbled and key_error or role_error
   if code then
-    result.state, result.detail = refusal(code)
+    result.state, result.detail = classify_error(code)
   else
-    result.state, result.detail = 'healthy', described(result.role, result.epoch, replication)
+    result.state, result.detail = 'healthy', describe_member(result.role, result.epoch, replication)
   end
-  -- Only a new connection logs in again, or gets past an unread reply.
+  -- Only a new connection authenticates again or discards an unread reply.
   if code == 'NOAUTH' or key_error == 'TOOLONG' then health_check.close(member) end
   return result
 end
 
--- HAProxy's errors do not tell a host that closes the connection from one that is out of reach. A bare connection does.
-local function takes_connections(address)
+-- HAProxy's errors do not distinguish a host that closes the connection from an unreachable one. A plain TCP connection
+-- does.
+local function accepts_connections(address)
   local socket, ip, port = core.tcp(), address:match('^(.+):(%d+)$')
   socket:settimeout(facts.SILENT_S / 2)
   local is_called, is_connected = pcall(socket.connect, socket, ip, tonumber(port))
@@ -126,30 +128,30 @@ local function failure(member, was_quick)
   local address = member.address
   if member.failure then return member.failure end
   if not address then return { state = 'silent', detail = 'has no address: DNS does not resolve ' .. member.host } end
-  if was_quick and takes_connections(address) then return CLOSING end
+  if was_quick and accepts_connections(address) then return CLOSING end
   return { state = 'silent', detail = 'gives no answer at ' .. address }
 end
 
--- Returns the member's `state`, `role` and `epoch`, `took_s`, and a `detail` for people. Never raises an error.
+-- Returns the member's `state`, `role` and `epoch`, `took_s`, and a human-readable `detail`. Never raises an error.
 function health_check.run(member)
-  local was_connected, began_at = member.socket ~= nil, clock()
-  member.asked_at = began_at
-  local is_answered, result = pcall(ask, member)
+  local was_connected, started_at = member.socket ~= nil, clock()
+  member.asked_at = started_at
+  local has_responded, result = pcall(ask, member)
   member.asked_at = nil
-  if not is_answered then
+  if not has_responded then
     health_check.close(member)
-    local was_quick = clock() - began_at < facts.SILENT_S / 2
-    -- A lasting connection that was closed says nothing about the member.
+    local was_quick = clock() - started_at < facts.SILENT_S / 2
+    -- A closed persistent connection does not indicate a problem with the member, so retry on a new one.
     if was_connected and was_quick then return health_check.run(member) end
     if type(result) ~= 'table' then result = failure(member, was_quick) end
   end
-  result.took_s = clock() - began_at
+  result.took_s = clock() - started_at
   return result
 end
 
--- A check that hung would hide a failover, so another task enforces the deadline. The check then fails.
+-- A hung check would hide a failover, so another task enforces the deadline by failing the check.
 function health_check.end_if_overdue(member)
-  if member.asked_at and clock() - member.asked_at > LONGEST_CHECK_S then health_check.close(member) end
+  if member.asked_at and clock() - member.asked_at > MAX_CHECK_S then health_check.close(member) end
 end
 
 function health_check.close(member)
@@ -159,11 +161,11 @@ end
 
 local function untrusted(why) return { state = 'untrusted', detail = 'fails the TLS handshake: ' .. why } end
 
--- Lua's socket shows only that it was closed. haproxy.cfg passes on HAProxy's error and OpenSSL's.
-function health_check.note_end(member, of_haproxy, of_openssl)
-  if of_haproxy:find('certificate different') then
+-- Lua's socket reports only that it was closed, so haproxy.cfg passes in the HAProxy and OpenSSL errors.
+function health_check.note_end(member, haproxy_error, openssl_error)
+  if haproxy_error:find('certificate different') then
     member.failure = untrusted('its certificate is not for ' .. member.host)
-  elseif of_openssl:find('certificate verify failed') then
+  elseif openssl_error:find('certificate verify failed') then
     member.failure = untrusted('its certificate has expired, or comes from an authority that the proxy does not trust')
   end
 end

@@ -1,4 +1,4 @@
--- Logs each change once, and remembers the latest sentence on each topic.
+-- Logs each change once, and remembers the latest message for each topic.
 local clock = require('clock')
 local settings = require('settings')
 
@@ -14,30 +14,31 @@ local function forget_expired()
   end
 end
 
--- core.log has another format and destination in each version of HAProxy.
-function log.event(sentence)
-  io.stderr:write(('%s %s: %s\n'):format(os.date('!%Y-%m-%dT%H:%M:%SZ'), settings.datastore, sentence))
+-- core.log is not used, because its format and destination differ between HAProxy versions.
+function log.event(message)
+  io.stderr:write(('%s %s: %s\n'):format(os.date('!%Y-%m-%dT%H:%M:%SZ'), settings.datastore, message))
 end
 
--- Without a sentence, the topic is closed.
-function log.state(topic, sentence)
-  if sentence and sentence ~= latest[topic] then log.event(sentence) end
-  latest[topic] = sentence
+-- A nil message clears the topic.
+function log.state(topic, message)
+  if message and message ~= latest[topic] then log.event(message) end
+  latest[topic] = message
 end
 
--- For what each new connection may cause again. The sentence stays for a minute, so that no client floods the log.
-function log.warning(topic, sentence)
+-- For problems that every new connection can trigger again. The message stays for a minute, so a client cannot flood
+-- the log.
+function log.warning(topic, message)
   forget_expired()
   expires_at[topic] = expires_at[topic] or clock() + WARNING_S
-  log.state(topic, sentence)
+  log.state(topic, message)
 end
 
--- The present state, one line for each topic. The line about the connections comes first.
+-- Returns the current state with one line per topic, starting with the line about connections.
 function log.summary()
   forget_expired()
   local lines = {}
-  for topic, sentence in pairs(latest) do
-    if topic ~= 'connections' then lines[#lines + 1] = sentence .. '\n' end
+  for topic, message in pairs(latest) do
+    if topic ~= 'connections' then lines[#lines + 1] = message .. '\n' end
   end
   table.sort(lines)
   return (latest.connections or 'connections wait: the proxy is starting') .. '\n' .. table.concat(lines)

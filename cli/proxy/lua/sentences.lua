@@ -1,4 +1,4 @@
--- What the log and /ready say about the steering. Every function is pure. `members` and `known` are as in rules.lua.
+-- The routing messages for the log and /ready. Every function is pure. See rules.lua for `members` and `known`.
 local facts = require('facts')
 local stale_reads = require('stale-reads')
 
@@ -23,7 +23,7 @@ local function is_in_a_key(members, highest)
   return facts.any(members, function(member) return member.epoch and member.epoch.text == highest.text end)
 end
 
-local function why_no_primary(members, known)
+local function explain_missing_primary(members, known)
   local region, member = known.primary, members[known.primary]
   if not region and not facts.are_all_checked(members) then return 'the first health checks are running' end
   if not region and not facts.any(members, facts.is_healthy) then return 'the health check of every member fails' end
@@ -39,29 +39,31 @@ local function why_no_primary(members, known)
   return 'the proxy makes sure that ' .. region .. ' can be used'
 end
 
-local function on_reads(members, known)
+local function stale_reads_note(members, known)
   local primary = members[known.primary]
   local wants_replica = known.has_stale_reads and primary and primary.state == 'silent'
   if not wants_replica or stale_reads.has_fit_replica(members, known.highest) then return '' end
   return '. No replica with the newest epoch can answer reads'
 end
 
--- Where new connections go.
+-- Describes where new connections go.
 function sentences.connections(members, known)
   local route = known.route
   if known.is_abandoned then return 'this process serves no more connections' end
-  if not known.is_open then return 'connections wait: ' .. why_no_primary(members, known) .. on_reads(members, known) end
+  if not known.is_open then
+    return 'connections wait: ' .. explain_missing_primary(members, known) .. stale_reads_note(members, known)
+  end
   if route.stands_in_for then
     local text = 'connections only read, from the replica %s, whose data may be stale: %s'
-    return text:format(route.region, why_no_primary(members, known))
+    return text:format(route.region, explain_missing_primary(members, known))
   end
   local is_refused = members[route.region].state == 'refused'
   local warning = '. Its health check is refused: the proxy keeps this member, but may miss a failover'
   return 'connections go to ' .. route.region .. (is_refused and warning or '')
 end
 
--- A master that names itself under a lower epoch is an old primary, or the remembered epoch is false. Only a person can
--- tell. `known.epoch_file` is the file's path.
+-- If a master's key points to itself with a lower epoch, either it is an old primary or the remembered epoch is false.
+-- Only an operator can determine which. `known.epoch_file` is the path of the epoch file.
 function sentences.doubt(members, known, now)
   local primary = members[known.primary]
   if not (known.primary and known.highest) or is_in_a_key(members, known.highest) then return nil end

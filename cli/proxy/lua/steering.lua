@@ -1,4 +1,4 @@
--- Applies the rules to HAProxy: opens a route for new connections, and ends the connections that must not stay.
+-- Applies the rules to HAProxy. Opens a route for new connections and closes connections that must not remain.
 local clock = require('clock')
 local epoch = require('epoch')
 local epoch_file = require('epoch-file')
@@ -9,22 +9,23 @@ local sentences = require('sentences')
 local settings = require('settings')
 
 local steering = {
-  -- What facts.lua describes, and HAProxy's servers for the member: `server`, `stale_server` and `check_server`.
+  -- The state that facts.lua describes, plus each member's HAProxy servers: `server`, `stale_server` and
+  -- `check_server`.
   members = {},
   is_ready = false,
 }
 local members = steering.members
 
--- What the rules need to know of the past.
+-- The state that the rules carry over between decisions.
 local known = { epochs = {}, has_stale_reads = settings.has_stale_reads, epoch_file = settings.epoch_file }
 
-local function server_of(route)
+local function get_server(route)
   local member = members[route.region]
   return route.stands_in_for and member.stale_server or member.server
 end
 
--- A server gets new connections while its weight is 1. The weights are also the proxy's metrics.
-local function weigh(server, is_on)
+-- A server receives new connections while its weight is 1. The weights also serve as the proxy's metrics.
+local function set_enabled(server, is_on)
   local weight = is_on and 1 or 0
   if server:get_weight() ~= weight then server:set_weight(tostring(weight)) end
 end
@@ -43,12 +44,12 @@ local function follow(now)
 end
 
 local function open(server)
-  -- HAProxy logs an alert if no server is open, even for a moment. So the new server opens before the old one closes.
-  if server then weigh(server, true) end
+  -- HAProxy logs an alert if no server is open, even briefly, so open the new server before closing the old one.
+  if server then set_enabled(server, true) end
   for _, member in pairs(members) do
-    weigh(member.server, member.server == server)
-    weigh(member.stale_server, member.stale_server == server)
-    weigh(member.check_server, facts.is_healthy(member))
+    set_enabled(member.server, member.server == server)
+    set_enabled(member.stale_server, member.stale_server == server)
+    set_enabled(member.check_server, facts.is_healthy(member))
   end
 end
 
@@ -57,15 +58,15 @@ local function steer(now)
   local decision = rules.steer(members, known, now)
   if decision.why_end then
     log.event(sentences.ending(known.route.region, decision.why_end))
-    server_of(known.route):shut_sess()
+    get_server(known.route):shut_sess()
   end
   known.route, known.is_open = decision.route, decision.is_open
-  open(known.is_open and server_of(known.route))
+  open(known.is_open and get_server(known.route))
   known.has_served = known.has_served or known.is_open and not known.route.stands_in_for
   steering.is_ready = rules.is_ready(members, { has_served = known.has_served, was_ready = steering.is_ready }, now)
   log.state('connections', sentences.connections(members, known))
   log.state('doubt', sentences.doubt(members, known, now))
-  -- An epoch that a new proxy doubts must not become certain through a restart.
+  -- Do not save an epoch that a new proxy is uncertain about, because a restart would then trust it.
   if known.primary then epoch_file.keep(known.highest, now) end
 end
 
@@ -76,7 +77,7 @@ function steering.start()
   steer(clock())
 end
 
--- The health check keeps its connection, so it does not notice that a cache has become full.
+-- The health check reuses its connection, so it does not detect that a cache has reached its connection limit.
 local function note_connections(member, was_healthy)
   local stats = member.server:get_stats()
   if was_healthy and facts.is_healthy(member) and stats.econ > member.failed_connections then
@@ -94,30 +95,31 @@ function steering.note_check(member, result)
   steer(now)
 end
 
--- After a failover within a Region, the name leads to another node.
+-- After a failover within a Region, the host name resolves to a different node.
 function steering.note_address(member, address)
   local now = clock()
   facts.note_address(member, address, now)
   steer(now)
-  -- The member's servers are closed now, until a check has seen the address. Open connections stay where they are.
+  -- The member's servers stay closed until the new address has been checked. Existing connections are not moved.
   local ip, port = (address or ''):match('^(.+):(%d+)$')
   if not ip then return end
   member.server:set_addr(ip, port)
   member.stale_server:set_addr(ip, port)
 end
 
--- A process that cannot learn addresses any more gives up for good.
+-- A process that can no longer get addresses gives up permanently.
 function steering.abandon()
   known.is_abandoned = true
   steer(clock())
 end
 
--- The member that gets new connections, if one does.
+-- Returns the member that receives new connections, if any.
 function steering.open_member() return known.is_open and members[known.route.region] or nil end
 
--- Whether a waiting connection can never go on in this process. After a soft stop, HAProxy 3 changes no server's address.
+-- Whether a waiting connection can never proceed in this process. HAProxy 3 does not change server addresses after a
+-- soft stop.
 function steering.is_dead_end()
-  return known.is_abandoned or known.is_open and server_of(known.route):get_addr() ~= known.route.address
+  return known.is_abandoned or known.is_open and get_server(known.route):get_addr() ~= known.route.address
 end
 
 return steering
