@@ -2,7 +2,7 @@ import { type Advice, type Audience, anchorOf, print, runbookSection } from '../
 import { runbookPath } from '../functions/contract/names.ts';
 import { gdf as program } from './programs.ts';
 
-/** What decides how a session prints advice. */
+/** The session settings that control how advice is printed. */
 export interface Reader {
   readonly config: Audience;
   readonly flags: string;
@@ -10,19 +10,19 @@ export interface Reader {
 }
 
 /**
- * Advice as a page has it, but with the session's options in each command of the AWS CLI. The clusters of a sandbox may
- * have the names of real ones, so a command without them could change production. Pure.
+ * Formats advice as in a page, but adds the session's options to each AWS CLI command. Sandbox clusters can share names
+ * with real ones, so a command without these options could change production. Pure.
  */
 export const shownIn = ({ config, awsFlags }: Omit<Reader, 'flags'>, text: Advice): string =>
   print({ ...config, awsFlags }, text);
 
-/** Advice whose commands are as people must type them in this terminal. Pure. */
+/** Formats advice so that its commands can be run in this terminal. Pure. */
 export const typedIn = ({ config, flags, awsFlags }: Reader, text: Advice): string =>
   print({ ...config, awsFlags, terminal: { program, flags } }, text);
 
 /**
- * Where to read a section of the runbook. Without a configured `runbook`, a link would name a file of this repository,
- * which a project that installed the package does not have there. Pure.
+ * Returns a reference to a runbook section. Unless `runbook` is configured, a link would point to a file in this
+ * repository, which does not exist in a project that installed the package. Pure.
  */
 export const whereToRead = (config: Audience, heading: string): string => {
   if ((config.runbook ?? runbookPath) !== runbookPath) return print(config, runbookSection(heading));

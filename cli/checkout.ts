@@ -5,17 +5,17 @@ import path from 'node:path';
 import { UsageError } from './usage-error.ts';
 
 /**
- * Runs a program of the repository on the Node version that the repository installs. Returns its exit status. In the
- * npm package, `build/packaged-programs.ts` replaces this module.
+ * Runs one of the repository's programs on the Node version that the repository installs, and returns its exit status.
+ * In the npm package, `build/packaged-programs.ts` replaces this module.
  */
 export const runInCheckout = async (program: string, args: readonly string[]): Promise<number> => {
   const root = path.join(import.meta.dirname, '..');
   const node = path.join(root, 'node_modules/.bin/node');
   const file = path.join(root, program);
   if (!existsSync(file) || !existsSync(node))
-    throw new UsageError('the packages of this checkout are missing: run script/bootstrap');
+    throw new UsageError('the dependencies of this checkout are not installed: run script/bootstrap');
   const child = spawn(node, [file, ...args], { stdio: 'inherit' });
-  // Ctrl-C reaches both processes. gdf ignores it, and exits after the program has ended.
+  // Both processes receive Ctrl-C. gdf ignores it and waits for the child process to exit.
   process.on('SIGINT', () => {});
   process.on('SIGTERM', () => child.kill('SIGTERM'));
   const [status] = await once(child, 'close');

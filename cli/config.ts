@@ -13,23 +13,23 @@ import { UsageError } from './usage-error.ts';
 
 const extensions = ['ts', 'mts', 'js', 'mjs', 'json'];
 
-/** The name under which gdf finds the configuration of a deployment. */
+/** Returns the default configuration file name for a deployment. */
 export const configFileOf = (deployment?: string, extension = 'ts'): string =>
   `failover.${deployment === undefined ? '' : `${deployment}.`}config.${extension}`;
 
-/** The name of the configuration in the current folder, if there is one. */
+/** Finds the configuration file in the current folder, if there is one. */
 export const configInFolder = (deployment?: string): string | undefined =>
   [deployment, undefined]
     .flatMap((name) => extensions.map((each) => configFileOf(name, each)))
     .find((file) => existsSync(file));
 
-/** The options that choose a configuration. */
+/** The options that select a configuration. */
 export interface ConfigChoice {
   readonly config?: string | undefined;
   readonly deployment?: string | undefined;
 }
 
-/** A file that exists, but holds no valid configuration. Each problem is one line. */
+/** The file exists but does not contain a valid configuration. Each problem is one line. */
 export class UnusableConfig extends UsageError {
   readonly problems: readonly string[];
 
@@ -39,12 +39,15 @@ export class UnusableConfig extends UsageError {
   }
 }
 
-/** Gets a line for each key that a file repeats. */
+/** Called with a message for each duplicate key in a file. */
 type OnRepeatedKey = (line: string, file: string) => void;
 
 const warnOfKey: OnRepeatedKey = (line, file) => terminal.say({ text: `${file}: ${line}`, style: 'warn' });
 
-/** Reads the chosen configuration. Throws `UsageError` if it is not valid, or of another deployment than the named one. */
+/**
+ * Reads the selected configuration. Throws `UsageError` if it is invalid or belongs to a different deployment than the
+ * one specified.
+ */
 export const chosenConfig = async (
   { config: named, deployment }: ConfigChoice,
   onRepeatedKey: OnRepeatedKey = warnOfKey,
@@ -53,45 +56,48 @@ export const chosenConfig = async (
   const file = named ?? configInFolder(deployment);
   const refuse = (line: string) => new UsageError(`--deployment ${deployment}: ${line}`);
   const missing = `there is no ${configFileOf(deployment)} in ${process.cwd()}`;
-  if (file === undefined) throw refuse(`${missing}: change to its folder, or name the file with --config`);
+  if (file === undefined) throw refuse(`${missing}: change to its folder, or specify the file with --config`);
   const config = await readConfig(file, onRepeatedKey);
   if (config.name === deployment) return config;
-  const found = `${file} is of ${deploymentText(config.name)}`;
-  if (named !== undefined) throw refuse(`${found}: name another file with --config`);
+  const found = `${file} belongs to ${deploymentText(config.name)}`;
+  if (named !== undefined) throw refuse(`${found}: specify a different file with --config`);
   if (file !== configInFolder())
-    throw refuse(`${found}. If it is meant for a new one, write name: '${deployment}' into it`);
-  throw refuse(`${missing}, and ${found}: leave the option out for that one, or change the folder`);
+    throw refuse(`${found}. If it is meant for a new deployment, add name: '${deployment}' to it`);
+  throw refuse(`${missing}, and ${found}: omit the option to use that deployment, or change to another folder`);
 };
 
-/** The files in the current folder whose names are those of other deployments than this one. */
+/** Lists the files in the current folder that are named like configurations of other deployments. */
 const otherConfigFiles = (deployment?: string): readonly string[] => {
   const form = new RegExp(`^failover\\.([a-z0-9]+)\\.config\\.(${extensions.join('|')})$`);
   try {
     return readdirSync('.').filter((file) => ![undefined, deployment].includes(form.exec(file)?.[1]));
   } catch {
-    // The files are only a hint, so a folder that cannot be listed stops no command.
+    // The list is only a hint, so an unreadable folder must not fail the command.
     return [];
   }
 };
 
-/** Says which deployment a command acts on, unless the options say so, or there is no sign of several. */
+/**
+ * States which deployment a command acts on. Empty if --deployment is specified or if there appears to be only one
+ * deployment.
+ */
 export const deploymentNotice = ({ name }: Config, choice: ConfigChoice): readonly string[] => {
   if (choice.deployment !== undefined) return [];
   const others = choice.config === undefined ? otherConfigFiles(name) : [];
-  if (others.length > 0) return [`Only for ${deploymentText(name)}. This folder also has ${others.join(', ')}.`];
-  return name === undefined ? [] : [`For ${deploymentText(name)}.`];
+  if (others.length > 0) return [`Using only ${deploymentText(name)}. This folder also contains ${others.join(', ')}.`];
+  return name === undefined ? [] : [`Using ${deploymentText(name)}.`];
 };
 
 const withoutDefault = (): string => {
   const others = otherConfigFiles();
   return others.length > 0
     ? `choose ${others.join(' or ')} with --deployment or --config`
-    : `change to its folder, name it with --config, or write one with ${gdf} init`;
+    : `change to its folder, specify it with --config, or create one with ${gdf} init`;
 };
 
 /**
- * Reads the named configuration, or the one in the current folder, and warns of keys that it repeats. Throws `UsageError`
- * if there is no valid one.
+ * Reads the specified configuration, or the one in the current folder, and warns about duplicate keys. Throws
+ * `UsageError` if there is no valid configuration.
  */
 export const readConfig = async (
   named: string | undefined,
@@ -106,7 +112,7 @@ export const readConfig = async (
     );
   const file = resolve(found);
   try {
-    // `defineConfig` checks whatever people wrote.
+    // `defineConfig` validates the file's contents.
     return defineConfig((await writtenIn(file, onRepeatedKey)) as ConfigInput);
   } catch (error) {
     if (error instanceof UsageError) throw error;
@@ -114,16 +120,16 @@ export const readConfig = async (
   }
 };
 
-/** The configuration of this repository, which is also bundled into the package. */
+/** The repository's demo configuration, which is also bundled into the package. */
 export const demoConfig = async (): Promise<Config> => (await import('../failover.config.ts')).default;
 
 const writtenIn = async (file: string, onRepeatedKey: OnRepeatedKey): Promise<unknown> => {
   const isJson = /^\.jsonc?$/i.test(extname(file));
   if (!isJson && !/^\.[cm]?[jt]s$/i.test(extname(file)))
-    throw new UsageError(`${file}: expected a file of TypeScript, JavaScript or JSON, such as ${configFileOf()}`);
+    throw new UsageError(`${file}: expected a TypeScript, JavaScript or JSON file, such as ${configFileOf()}`);
   const text = textOf(file);
   const { repeatedKeys } = await import('./repeated-keys.ts');
-  for (const line of firstOf(repeatedKeys(text, { isJson }), 'repeated keys'))
+  for (const line of firstOf(repeatedKeys(text, { isJson }), 'duplicate keys'))
     onRepeatedKey(shortLine(line, 2000), file);
   if (isJson) return parseJson(file, text);
   const { default: written } = await load(file);
@@ -131,10 +137,10 @@ const writtenIn = async (file: string, onRepeatedKey: OnRepeatedKey): Promise<un
   return written;
 };
 
-/** 39 datastores take about 65 kB. The checks of a much larger file would keep gdf silent for minutes. */
+/** 39 datastores take about 65 kB. Validating a much larger file would make gdf appear to hang for minutes. */
 const maxMegabytes = 2;
 
-/** Takes the byte order marks that Windows writes. */
+/** Reads a text file, handling the byte order marks that Windows writes. */
 const textOf = (file: string): string => {
   const { size } = statSync(file);
   if (size > maxMegabytes * 1e6)
@@ -148,8 +154,8 @@ interface Module {
 }
 
 /**
- * Node is the fastest where it can load the file. jiti loads the rest: TypeScript before Node 22.18, `import` in a
- * CommonJS package, imports without an extension. It also knows the line of a syntax error.
+ * Tries Node's own loader first, because it is the fastest. jiti handles everything else: TypeScript before Node 22.18,
+ * `import` in a CommonJS package, and imports without an extension. jiti also reports the line of a syntax error.
  */
 const load = async (file: string): Promise<Module> => {
   try {
@@ -157,20 +163,20 @@ const load = async (file: string): Promise<Module> => {
   } catch (error) {
     if (isInvalidConfig(error)) throw error;
     const { createJiti } = await import('jiti/static');
-    // Without `fsCache`, which would keep code in a temporary folder that all users of the machine share.
+    // Disable `fsCache`, which would store code in a temporary folder that all users of the machine share.
     const options = { fsCache: false, moduleCache: false, interopDefault: false };
     return createJiti(file, options)
       .import<Module>(file)
       .catch((failure) => {
         if (Object(failure).code !== 'MODULE_NOT_FOUND') throw failure;
-        // gdf also runs where this package or the CDK is not installed, and what gdf init wrote must work there.
+        // The file that gdf init generates must also load where this package or the CDK is not installed.
         const virtualModules = { 'global-datastore-failover': { defineConfig } };
         return createJiti(file, { ...options, virtualModules }).import<Module>(file);
       });
   }
 };
 
-/** Takes comments and trailing commas. */
+/** Accepts comments and trailing commas. */
 const parseJson = async (file: string, text: string): Promise<unknown> => {
   const { parse, printParseErrorCode } = await import('jsonc-parser');
   const errors: ParseError[] = [];
@@ -181,20 +187,22 @@ const parseJson = async (file: string, text: string): Promise<unknown> => {
     .replace(/\B[A-Z]/g, ' $&')
     .toLowerCase();
   const line = text.slice(0, first.offset).split(/\r\n?|\n/).length;
-  throw new UnusableConfig(`${file} cannot be used`, [`this is no JSON: ${what} (${basename(file)}:${line})`]);
+  throw new UnusableConfig(`${file} cannot be used`, [`invalid JSON: ${what} (${basename(file)}:${line})`]);
 };
 
-/** By its name, because the configuration may import another copy of the class than gdf's own. */
+/** Checks the error name, because the configuration may import a different copy of the class than gdf does. */
 const isInvalidConfig = (error: unknown): boolean => Object(error).name === 'InvalidConfig';
 
-/** The problems of an invalid configuration, or else one line with the place of the mistake, if that is known. */
+/**
+ * Returns the problems in an invalid configuration. For any other error, returns one line with its location, if known.
+ */
 const whyOf = (error: unknown, file: string): string => {
   const { message = String(error), stack = '' } = Object(error);
   if (isInvalidConfig(error)) return message;
   if (String(message).includes('Maximum call stack size exceeded'))
-    return 'its brackets are nested too deeply, or its code calls itself without end';
+    return 'its brackets are nested too deeply, or its code recurses infinitely';
   const [what = '', ...rest] = String(message).split('\n');
-  // jiti writes the place of a syntax error below its message. Other errors have it in their stack.
+  // jiti prints the location of a syntax error below the message. For other errors, the location is in the stack trace.
   const frames = [
     ...rest,
     ...String(stack)

@@ -12,24 +12,27 @@ import type { Session } from './session.ts';
 import { terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
 
-/** What a Region runs for one datastore. The file on this machine may say something else. */
+/** The settings that are deployed in a Region for one datastore. They may differ from the local file. */
 export interface Deployed {
-  /** The Region was deployed with another configuration than the file. */
+  /** The Region was deployed with a configuration that differs from the local file. */
   readonly isOther: boolean;
-  /** The Region does not have the datastore. */
+  /** The datastore is not deployed in the Region. */
   readonly isMissing: boolean;
-  /** Absent if it is not known. */
+  /** Absent if unknown. */
   readonly automation?: Automation | undefined;
   readonly profile?: Profile | undefined;
 }
 
-/** Reads what is deployed. Never rejects, and takes at most `--timeout`. */
+/** Reads the deployed settings. Never rejects, and returns within `--timeout`. */
 export const readDeployed = (session: Session, region: Region, name: string): Promise<CallResult<Deployed>> =>
   askInTime(session, region, async () =>
     deployedBy(await reconcileVariables(session, region), { config: session.config, name }),
   );
 
-/** A stack of version 0.1 has only the hash. If that is the file's, the file says what is deployed. Pure. */
+/**
+ * A version 0.1 stack stores only the configuration hash. If it matches the local file, the settings are taken from the
+ * file. Pure.
+ */
 export const deployedBy = (
   found: Variables,
   { config, name }: { readonly config: Config; readonly name: string },
@@ -48,21 +51,30 @@ export const deployedBy = (
   };
 };
 
-/** Whether the Region is known to lack the stack, or the datastore in it. Pure. */
+/** Whether the stack, or the datastore in it, is known to be missing from the Region. Pure. */
 export const isUndeployed = (deployed: CallResult<Deployed>): boolean =>
   deployed.outcome === 'answered' ? deployed.value.isMissing : deployed.code === 'ResourceNotFoundException';
 
 export const onOtherConfiguration = (regions: readonly Region[]): string =>
   `Your configuration file differs from what is deployed in ${regions.join(' and ')}.`;
 
-/** Warns if a run would follow other settings than those in the file. Says nothing if that cannot be read. */
+/**
+ * Warns if a run would use different settings than the local file. Prints nothing if the deployed settings cannot be
+ * read.
+ */
 export const warnIfOtherIsDeployed = async (session: Session, region: Region): Promise<void> => {
   if (valueIfAnswered(await readDeployed(session, region, ''))?.isOther)
-    terminal.say({ text: `${onOtherConfiguration([region])} The run uses the deployed one.`, style: 'warn' });
+    terminal.say({
+      text: `${onOtherConfiguration([region])} The run will use the deployed configuration.`,
+      style: 'warn',
+    });
 };
 
-/** Throws `UsageError` if the Region is known to lack the datastore. Its run would fail, and that pages people. */
+/**
+ * Throws `UsageError` if the datastore is known not to be deployed in the Region, because the run would fail and page
+ * the on-call engineer.
+ */
 export const refuseUndeployed = async (session: Session, region: Region, name: string): Promise<void> => {
   if (valueIfAnswered(await readDeployed(session, region, name))?.isMissing)
-    throw new UsageError(`${name} is in your configuration file, but not deployed in ${region}: deploy it first`);
+    throw new UsageError(`${name} is in your configuration file but is not deployed in ${region}: deploy it first`);
 };

@@ -11,26 +11,29 @@ const programs = [
   '(?:[A-Z_]+=\\S+ )*haproxy (?=-)',
 ].join('|');
 
-/** A command ends with its line, or at punctuation outside quotes. */
+/** A command extends to the end of the line or to the first punctuation outside quotes. */
 const command = `(?<![\\w/.-])(?:${programs})(?:\\\\.|'[^']*'|"[^"]*"|(?! {2}| \\(|[.,;:?)]+(?: |$)).)*`;
 
-/** What is never broken: a command, JSON, text in backticks, a figure with its unit, and any other word. */
+/**
+ * Matches text that must not be split: a command, JSON, text in backticks, a number with its unit, or any other word.
+ */
 const unbreakable = new RegExp(
   `(${command})(\\S*)|\\{".*\\}\\S*|[^\\s\`]*\`[^\`]*\`\\S*|\\S*\\d (?:ms|s|min|h|UTC)\\b\\S*|\\S+`,
   'g',
 );
 
-/** A part of a line's text, by its offsets. */
+/** A range of offsets within a line's text. */
 interface Span {
   readonly from: number;
   readonly to: number;
-  /** A command that the reader is told to run. */
+  /** Set for a command that the user is told to run. */
   readonly isOffered?: boolean;
 }
 
 /**
- * Breaks a line for a terminal of this width. Further lines are indented by two more than the first, or up to the `hang`
- * in the line. No word or command is broken. A command after a colon, or at the end, gets a line of its own. Pure.
+ * Wraps a line to the terminal width. Continuation lines are indented two more spaces than the first line, or aligned
+ * with the line's `hang` marker. Words and commands are never split. A command that follows a colon or ends the line is
+ * put on its own line. Pure.
  */
 export const fitted = (line: Line, width: number): readonly Line[] => {
   const pieces = [line].flat();
@@ -46,7 +49,7 @@ export const fitted = (line: Line, width: number): readonly Line[] => {
   if (!first || others.length === 0) return [line];
   return [
     sliced(pieces, { from: 0, to: first.to }),
-    // What is too long for its column may still fit further left.
+    // Text that is too long for its column may still fit with less indentation.
     ...others.map((span) => [
       ' '.repeat(indent + span.to - span.from > width ? least : indent),
       ...sliced(pieces, span),
@@ -54,7 +57,10 @@ export const fitted = (line: Line, width: number): readonly Line[] => {
   ];
 };
 
-/** The words from `start` on. An offered command loses the punctuation after it, which nobody must paste. */
+/**
+ * Splits the text into words, beginning at `start`. Punctuation after a suggested command is dropped so that it is not
+ * pasted.
+ */
 const wordsOf = (text: string, start: number): readonly Span[] =>
   [...text.slice(start).matchAll(unbreakable)].map(({ 0: word, 1: typed, 2: after = '', index }) => {
     const from = start + index;
@@ -64,7 +70,7 @@ const wordsOf = (text: string, start: number): readonly Span[] =>
       : { from, to: from + word.length };
   });
 
-/** Puts as many words on each line as fit. */
+/** Packs as many words onto each line as will fit. */
 const filled = (
   words: readonly Span[],
   { width, indent }: { readonly width: number; readonly indent: number },
@@ -79,7 +85,7 @@ const filled = (
   return lines;
 };
 
-/** A part of a line, in the styles of its pieces. */
+/** Extracts part of a line, preserving the styles of its pieces. */
 const sliced = (pieces: readonly Piece[], { from, to }: Span): readonly Piece[] => {
   let at = 0;
   return pieces.flatMap((piece) => {

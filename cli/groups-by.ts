@@ -1,4 +1,4 @@
-/** The items that share a key, in the order of their first appearance. */
+/** Groups items by key, in order of first appearance. */
 export const groupsBy = <Item>(
   items: readonly Item[],
   keyOf: (item: Item) => string,

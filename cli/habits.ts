@@ -1,7 +1,7 @@
 import type { CommandUnknownOpts as Command } from '@commander-js/extra-typings';
 import { gdf } from './programs.ts';
 
-/** Moves options that stand before the command behind it: `--profile x status` becomes `status --profile x`. Pure. */
+/** Moves any options that precede the command to after it: `--profile x status` becomes `status --profile x`. Pure. */
 export const withCommandFirst = (args: readonly string[], commands: readonly Command[]): readonly string[] => {
   const takesValue = (word: string): boolean =>
     commands.some(({ options }) =>
@@ -11,16 +11,16 @@ export const withCommandFirst = (args: readonly string[], commands: readonly Com
   for (let word = args[at]; word?.startsWith('-') && word !== '--'; word = args[at]) at += takesValue(word) ? 2 : 1;
   const [name, ...rest] = args.slice(at);
   if (args.slice(0, at).some(asksForVersion)) return ['--version'];
-  // Options alone get the list of commands.
+  // Options without a command print the list of commands.
   if (name === undefined) return args.filter((word) => word === '--help' || word === '-h');
   if (name === '--') return args;
-  // The sandbox has commands of its own, which must come first too.
+  // The sandbox has subcommands, which must also come before the options.
   return name === 'sandbox' ? [name, ...rest, ...args.slice(0, at)] : [name, ...args.slice(0, at), ...rest];
 };
 
 const asksForVersion = (word: string): boolean => word === '--version' || word === '-v';
 
-/** What other tools call our commands. By spelling alone, `unpause` would lead to its opposite. */
+/** The names that other tools use for our commands. A spelling-based suggestion would map `unpause` to its opposite. */
 const synonyms: Readonly<Record<string, readonly string[]>> = {
   '--version': ['version'],
   status: ['list', 'ls', 'show', 'health', 'watch'],
@@ -37,7 +37,7 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
   validate: ['lint', 'verify'],
 };
 
-/** The message for a word that is no command but names one. Undefined for any other word. Pure. */
+/** Returns the error message for a synonym of a command, or undefined for any other word. Pure. */
 export const onSynonym = (word: string): string | undefined => {
   const [meant] = Object.entries(synonyms).find(([, words]) => words.includes(word.toLowerCase())) ?? [];
   return meant && `unknown command '${word}'. Did you mean ${gdf} ${meant}?`;
@@ -45,7 +45,7 @@ export const onSynonym = (word: string): string | undefined => {
 
 const maxEchoLength = 200;
 
-/** Shortens every long argument that a message repeats. Pure. */
+/** Truncates any long argument that a message echoes. Pure. */
 export const withShortEchoes = (message: string, args: readonly string[]): string =>
   args
     .map((word) => word.replace(/^--[a-z-]+=/, ''))

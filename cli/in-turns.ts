@@ -1,18 +1,18 @@
 import type { Clock } from '../functions/ports.ts';
 import type { Session } from './session.ts';
 
-/** Waits by the session's clock. */
+/** Sleeps using the session's clock. */
 export const pause = (session: Pick<Session, 'config' | 'world'>, ms: number): Promise<void> =>
   session.world(session.config.regions[0] ?? '').clock.sleep(ms);
 
-/** Begins the work on one item every `ms`, to stay within a quota of AWS. The results are in the order of the items. */
+/** Starts one item every `ms` to stay within an AWS quota. Results are returned in item order. */
 export const paced = <Item, Result>(
   session: Pick<Session, 'config' | 'world'>,
   { items, ms }: { readonly items: readonly Item[]; readonly ms: number },
   work: (item: Item) => Promise<Result>,
 ): Promise<Result[]> => Promise.all(items.map((item, index) => pause(session, index * ms).then(() => work(item))));
 
-/** Returns a function to wait for before each call, so that no more than `perSecond` calls begin in a second. */
+/** Returns a function to await before each call, so that at most `perSecond` calls start per second. */
 export const rateLimit = (clock: Clock, perSecond: number): (() => Promise<void>) => {
   let next = 0;
   return async () => {
@@ -23,14 +23,14 @@ export const rateLimit = (clock: Clock, perSecond: number): (() => Promise<void>
   };
 };
 
-/** Works on at most `limit` items at a time. The results are in the order of the items. */
+/** Processes at most `limit` items concurrently. Results are returned in item order. */
 export const atMost = async <Item, Result>(
   limit: number,
   items: readonly Item[],
   work: (item: Item) => Promise<Result>,
 ): Promise<Result[]> => {
   const results: Result[] = [];
-  // All workers take from the same iterator.
+  // All workers share one iterator.
   const waiting = items.entries();
   const worker = async (): Promise<void> => {
     for (const [index, item] of waiting) results[index] = await work(item);

@@ -9,9 +9,10 @@ import { UsageError } from './usage-error.ts';
 const args = withCommandFirst(process.argv.slice(2), commands);
 const complain = (message: string): void => terminal.say(...linesOf(`gdf: ${withShortEchoes(message, args)}`));
 
-// Warnings of Node and of the SDK are for developers, not for the engineer on call.
+// Node and SDK warnings are meant for developers, not for the on-call engineer.
 process.removeAllListeners('warning');
-// A reader such as `head` has closed the pipe. Node ignores SIGPIPE, so gdf exits with the status of that signal.
+// EPIPE means that a reader such as `head` has closed the pipe. Node ignores SIGPIPE, so gdf exits with that signal's
+// status itself.
 for (const stream of [process.stdout, process.stderr])
   stream.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error;
@@ -26,15 +27,15 @@ try {
   if (hint) throw new UsageError(hint);
   await program.parseAsync(args, { from: 'user' });
 } catch (error) {
-  // Commander has printed the message already. It exits with 1 for invalid arguments, and gdf with 2.
+  // Commander has already printed the message. It uses exit status 1 for invalid arguments, but gdf uses 2.
   if (error instanceof CommanderError) process.exitCode = error.exitCode === 0 ? 0 : 2;
   else if (error instanceof UsageError) {
     complain(error.message);
     process.exitCode = error.status;
   } else {
-    terminal.say('gdf: this is a defect of gdf. Please report it:', ...linesOf(String(Object(error).stack ?? error)));
+    terminal.say('gdf: this is a bug in gdf. Please report it:', ...linesOf(String(Object(error).stack ?? error)));
     process.exitCode = 3;
   }
 }
-// A Region that does not answer may keep a connection open, which would keep the process alive.
+// An unresponsive Region may keep a connection open, which would keep the process alive.
 process.stdout.write('', () => process.exit());

@@ -4,15 +4,15 @@ interface Texts {
   readonly summary: string;
   /** A longer description, in full sentences. */
   readonly about?: string;
-  /** When the exit status is 1, as the end of a sentence. */
+  /** The condition for exit status 1, phrased to follow "The exit status is 1 if". */
   readonly failsIf?: string;
-  /** The page of the manual that explains the task. docs/cli.md links to it, in place of `about`. */
+  /** The manual page that explains the task. docs/cli.md links to it instead of repeating `about`. */
   readonly task?: string;
   /** Complete command lines. */
   readonly examples: readonly [string, ...string[]];
 }
 
-/** The texts of each command, for docs/cli.md. */
+/** The help texts of each command, used to generate docs/cli.md. */
 export const textsOf = new WeakMap<object, Texts>();
 
 const described = (name: string, texts: Texts) => {
@@ -27,73 +27,75 @@ export const capital = (text: string): string => text.charAt(0).toUpperCase() + 
 export const exitOf = ({ failsIf }: Texts): readonly string[] =>
   failsIf ? [`The exit status is 1 if ${failsIf}.`] : [];
 
-/** A command that passes all its arguments to another program. */
+/** Creates a command that passes all of its arguments to another program. */
 export const passing = (name: string, texts: Texts) =>
   described(name, texts)
-    .argument('[args...]', 'see --help of this command')
+    .argument('[args...]', 'run this command with --help for details')
     .passThroughOptions()
     .allowUnknownOption()
     .helpOption(false);
 
-/** For Commander, any value of a flag's environment variable means yes. So a value that means no is removed. */
+/** Commander treats any value of a flag's environment variable as true, so values that mean false are removed. */
 if (/^(0|false|no|off)?$/i.test(process.env.GDF_SANDBOX ?? '')) delete process.env.GDF_SANDBOX;
 
-/** A command with the common options. */
+/** Creates a command with the global options. */
 export const command = (name: string, texts: Texts) =>
   described(name, texts)
     .configureHelp({ groupItems: ownFirst })
-    .addOption(group(new Option('--config <file>', 'the configuration (default: failover.config.ts in this folder)')))
+    .addOption(
+      group(
+        new Option('--config <file>', 'the configuration file (default: failover.config.ts in the current folder)'),
+      ),
+    )
     .addOption(
       group(
         new Option(
           '--deployment <name>',
-          'a named deployment: its configuration is failover.<name>.config.ts, or else the default',
+          'a named deployment; loads failover.<name>.config.ts, falling back to the default file',
         ).argParser(deploymentName),
       ),
     )
     .addOption(group(new Option('--profile <name>', 'the AWS profile to use')))
     .addOption(
       group(
-        new Option('--sandbox', 'use the sandbox on this machine, and the configuration that it plays').env(
-          'GDF_SANDBOX',
-        ),
+        new Option('--sandbox', 'use the local sandbox and the configuration that it simulates').env('GDF_SANDBOX'),
       ),
     )
-    .addOption(group(new Option('--port <number>', 'the port of the sandbox (default: 4566)').env('GDF_PORT')))
+    .addOption(group(new Option('--port <number>', 'the sandbox port (default: 4566)').env('GDF_PORT')))
     .addOption(
       group(
-        new Option('--timeout <seconds>', 'how long to wait for a Region (default: 2.5; for init at least 15)')
+        new Option('--timeout <seconds>', 'how long to wait for a Region (default: 2.5; at least 15 for init)')
           .argParser(seconds)
           .env('GDF_TIMEOUT'),
       ),
     )
     .addOption(
       group(
-        new Option('-o, --output <format>', 'the format of the result')
+        new Option('-o, --output <format>', 'the output format')
           .choices(['text', 'json'] as const)
           .default('text' as const),
       ),
     )
-    .addOption(group(new Option('--json', 'the same as --output json').implies({ output: 'json' })));
+    .addOption(group(new Option('--json', 'same as --output json').implies({ output: 'json' })));
 
-/** Every command that changes something has this option. */
-export const dryRunOption = () => new Option('--dry-run', 'show what would happen, and change nothing');
+/** Every command that makes a change has this option. */
+export const dryRunOption = () => new Option('--dry-run', 'show what would happen without making changes');
 
-/** For commands that ask you to type a name before the change. */
-export const yesOption = () => new Option('-y, --yes', 'do not ask for confirmation');
+/** For commands that prompt you to type a name before making a change. */
+export const yesOption = () => new Option('-y, --yes', 'skip the confirmation prompt');
 
 export const reasonOption = () =>
-  new Option('--reason <text>', 'your reason; others read it in pages and reports').argParser(reasonText);
+  new Option('--reason <text>', 'the reason for the change; shown in pages and reports').argParser(reasonText);
 
-/** The heading of the common options. */
-export const everywhere = 'Everywhere:';
+/** The help heading for the global options. */
+export const everywhere = 'Global options:';
 
 const group = <T extends Option>(option: T): T => {
   option.helpGroup(everywhere);
   return option;
 };
 
-/** Lists a command's own options before the common ones. */
+/** Lists a command's own options before the global ones. */
 const ownFirst: Help['groupItems'] = (all, visible, groupOf) =>
   new Map(
     [...Help.prototype.groupItems(all, visible, groupOf)].toSorted(
@@ -101,10 +103,10 @@ const ownFirst: Help['groupItems'] = (all, visible, groupOf) =>
     ),
   );
 
-/** The name becomes part of a path. The configuration's schema has the other rules. */
+/** The name becomes part of a file path. The configuration schema enforces the remaining rules. */
 const deploymentName = (text: string): string => {
   if (/^[a-z0-9]{1,12}$/.test(text)) return text;
-  throw new InvalidArgumentError('Expected at most 12 lower-case letters and digits.');
+  throw new InvalidArgumentError('Expected at most 12 lowercase letters and digits.');
 };
 
 export const maxTimeoutSeconds = 600;
@@ -112,10 +114,10 @@ export const maxTimeoutSeconds = 600;
 const seconds = (text: string): number => {
   const number = Number(text);
   if (/^[\d.]+$/.test(text) && number > 0 && number <= maxTimeoutSeconds) return number;
-  throw new InvalidArgumentError(`Expected a number of seconds, more than 0 and at most ${maxTimeoutSeconds}.`);
+  throw new InvalidArgumentError(`Expected a number of seconds greater than 0 and at most ${maxTimeoutSeconds}.`);
 };
 
-/** Parses a whole number within bounds. */
+/** Creates a parser for an integer within the given range. */
 export const wholeNumber =
   ({ least, most }: { readonly least: number; readonly most: number }) =>
   (text: string): number => {
@@ -125,8 +127,8 @@ export const wholeNumber =
   };
 
 /**
- * Workflows and parameters accept no other length. An invalid reason would use up a request for approval, or make the
- * switch unreadable.
+ * Workflows and parameters enforce this length. An invalid reason would consume an approval request or make the switch
+ * unreadable.
  */
 const reasonText = (text: string): string => {
   if (text !== '' && text.length <= 500) return text;

@@ -27,7 +27,10 @@ import { validate } from './commands/validate.ts';
 import { readEntries } from './explain/entries.ts';
 import { version } from './programs.ts';
 
-/** The groups of the help and of docs/cli.md. Whoever was just woken reads from the top. */
+/**
+ * The command groups in the help and in docs/cli.md. The outage commands come first for an engineer who has just been
+ * paged.
+ */
 export const groups = {
   'In an outage': [status, explain, approve, failover, evacuate, restore, pause],
   'After an outage': [resume, acknowledge, switchover, history, report],
@@ -38,29 +41,27 @@ export const groups = {
 
 export const commands = Object.values(groups).flat();
 
-/** The command line. Each command has a file in `commands/`. */
+/** The command-line program. Each command has its own file in `commands/`. */
 export const program = new Command('gdf')
   .enablePositionalOptions()
   .usage('<command> [options]')
-  .version(version(), '-v, --version', 'print the version of gdf')
+  .version(version(), '-v, --version', 'print the gdf version')
   .addHelpText(
     'after',
     `
-Options such as --profile, --config, --sandbox and --json may stand before or
-after the command. For the version: gdf --version
-Exit status: 0 done; 1 a run stopped or failed, or a problem was found;
-2 the command was refused, and nothing changed.`,
+Options such as --profile, --config, --sandbox and --json can appear before or after the command. For the version: gdf --version
+Exit status: 0 success; 1 a run was held or failed, or a problem was found; 2 the command was rejected and nothing changed.`,
   );
 for (const [heading, members] of Object.entries(groups)) {
   program.commandsGroup(`${heading}:`);
   for (const command of members) program.addCommand(command);
 }
-// These two join the last group.
-program.helpCommand('help [command]', 'show the options and examples of a command');
+// The next two commands are added to the last group.
+program.helpCommand('help [command]', 'show the options and examples for a command');
 
 /** Adds `gdf complete <shell>`, which prints the completion script for that shell. */
 const complete = (): void => {
-  // Both packages use the same class, but declare different types for it.
+  // Both packages use the same class but declare different types for it.
   const completion = tab(program as unknown as Parameters<typeof tab>[0]);
   for (const command of commands) {
     const known = completion.commands.get(command.name());
@@ -74,5 +75,6 @@ const complete = (): void => {
 };
 complete();
 
-// Commander would list --version and --help above the commands. The completion has read both by now.
+// Commander would list --version and --help above the commands. They can be hidden here because the completion has
+// already registered them.
 program.configureHelp({ subcommandTerm: (command) => command.name(), visibleOptions: () => [] });

@@ -1,7 +1,7 @@
 import { parse, parseExpression } from '@babel/parser';
 import { dottedPath, type Problem } from '../functions/contract/config-problem.ts';
 
-/** What is read of a node of the syntax tree. */
+/** The fields of a syntax tree node that this module reads. */
 interface Node {
   readonly type?: string;
   readonly properties?: readonly Node[];
@@ -12,8 +12,9 @@ interface Node {
 }
 
 /**
- * A sentence for each key that stands more than once in one object of this text. The value that is read from the text no
- * longer shows that. A text that cannot be parsed has none: whoever loads it reports why.
+ * Returns a message for each key that appears more than once in the same object. This must work on the source text,
+ * because the parsed value no longer shows duplicates. Returns nothing if the text cannot be parsed, because the loader
+ * reports that error.
  */
 export const repeatedKeys = (text: string, { isJson }: { readonly isJson: boolean }): readonly string[] => {
   try {
@@ -41,7 +42,10 @@ const repeatedIn = (value: unknown, path: Problem['path']): readonly string[] =>
   });
 };
 
-/** Undefined for a spread, whose keys people replace on purpose, and for a key that only running the code would tell. */
+/**
+ * Returns undefined for a spread, whose keys are overridden intentionally, and for a key that is known only at run
+ * time.
+ */
 const keyOf = ({ type, key, computed }: Node): string | undefined => {
   if (type !== 'ObjectProperty') return undefined;
   if (key?.type === 'Identifier') return computed ? `[${key.name}]` : key.name;
@@ -51,6 +55,6 @@ const keyOf = ({ type, key, computed }: Node): string | undefined => {
 const sentence = (path: Problem['path'], written: readonly Node[]): string => {
   const [first, last] = [written.at(0), written.at(-1)].map((each) => each?.loc?.start.line);
   const times = written.length === 2 ? 'twice' : `${written.length} times`;
-  const where = first === last ? `in line ${last}` : `first in line ${first} and last in line ${last}`;
-  return `${dottedPath(path)} is written ${times}, ${where}. Only the last one counts: rename or remove the rest.`;
+  const where = first === last ? `on line ${last}` : `first on line ${first} and last on line ${last}`;
+  return `${dottedPath(path)} appears ${times}, ${where}. Only the last one is used. Rename or remove the others.`;
 };

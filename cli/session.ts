@@ -14,35 +14,38 @@ import { terminal } from './terminal.ts';
 import { shellWord } from './text.ts';
 import { UsageError } from './usage-error.ts';
 
-/** The options that decide how a command reaches AWS. */
+/** The options that control how a command connects to AWS. */
 export interface Connection extends Access, ConfigChoice {
   readonly output: 'text' | 'json';
-  /** A session that is open already, for a program that runs commands in its own process. */
+  /** An existing session, for a program that runs commands in its own process. */
   readonly session?: Session | undefined;
 }
 
-/** The options of a command that changes something. */
+/** The options of a command that makes changes. */
 export interface ChangeOptions extends Connection {
   readonly region?: string | undefined;
   readonly dryRun?: true | undefined;
   readonly yes?: true | undefined;
 }
 
-/** What a command needs to call AWS: the configuration, and the `Runtime` of each Region for the functions' adapters. */
+/**
+ * Everything that a command needs to call AWS: the configuration and, for the functions' adapters, a `Runtime` per
+ * Region.
+ */
 export interface Session extends Aws {
   readonly config: Config;
   readonly world: (region: Region, more?: Partial<Runtime['settings']>) => Runtime;
   readonly place: (region: Region) => Place;
-  /** The options that suggested commands must repeat to reach the same AWS, such as ` --sandbox`. */
+  /** The options that suggested commands must repeat to target the same environment, such as ` --sandbox`. */
   readonly flags: string;
-  /** The same for commands of the AWS CLI, where they follow `aws`. */
+  /** The equivalent options for AWS CLI commands. They are inserted after `aws`. */
   readonly awsFlags: string;
   readonly output: Connection['output'];
 }
 
 /**
- * Reads the configuration and finds credentials, once for all Regions. Throws `UsageError` if either is missing, or if they
- * are of different accounts.
+ * Reads the configuration and resolves credentials once for all Regions. Throws `UsageError` if either is missing or if
+ * they belong to different accounts.
  */
 export const openSession = async (connection: Connection): Promise<Session> => {
   if (connection.session) return { ...connection.session, output: connection.output };
@@ -54,7 +57,7 @@ export const openSession = async (connection: Connection): Promise<Session> => {
     profile,
     isSandbox: sandbox === true,
   });
-  // The witness comes first: it is not the Region whose loss made somebody run gdf.
+  // Try the witness Region first, because it is not the Region whose outage prompted the user to run gdf.
   const regions = [config.witness ?? [], config.regions.toReversed()].flat();
   const aws = await reachAws(connection, regions);
   if (!sandbox) refuseOtherAccount(await readAccount(aws, regions), { account: config.account, profile });
@@ -65,9 +68,9 @@ export const openSession = async (connection: Connection): Promise<Session> => {
     notices: [...aws.notices, ...notice],
     config,
     place,
-    // A hint from a rehearsal must name its deployment, because people repeat it without `--sandbox`.
+    // Hints from a sandbox rehearsal must specify the deployment, because users later repeat them without `--sandbox`.
     flags: flagsOf({ ...connection, deployment: config.name }),
-    // `reachAws` has set the endpoint of the sandbox.
+    // `connectToAws` has already set the sandbox endpoint.
     awsFlags: sandbox ? ` --endpoint-url ${process.env.AWS_ENDPOINT_URL}` : flagsOf({ profile }),
     output: connection.output,
     world: (region, more) => ({
@@ -79,7 +82,10 @@ export const openSession = async (connection: Connection): Promise<Session> => {
   };
 };
 
-/** What the sandbox plays, unless `--config` names a file that the sandbox was not started with. */
+/**
+ * Returns the configuration that the sandbox simulates, unless `--config` specifies a file that the sandbox was not
+ * started with.
+ */
 const configOfSandbox = async ({ config: file, deployment, port }: Connection): Promise<Config> => {
   const named = file === undefined ? undefined : await chosenConfig({ config: file, deployment });
   const played = await playedAt(sandboxAddress(port));
@@ -87,7 +93,7 @@ const configOfSandbox = async ({ config: file, deployment, port }: Connection): 
   const config = played?.config ?? (await demoConfig());
   if (deployment === undefined || deployment === config.name) return config;
   throw new UsageError(
-    `the sandbox plays ${deploymentText(config.name)}: start one with ${sandboxProgram} up --deployment ${deployment}, or name its --port`,
+    `the sandbox is simulating ${deploymentText(config.name)}: start one with ${sandboxProgram} up --deployment ${deployment}, or specify its --port`,
   );
 };
 

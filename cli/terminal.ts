@@ -5,15 +5,18 @@ import { UsageError } from './usage-error.ts';
 
 type Stream = Pick<NodeJS.WriteStream, 'isTTY' | 'hasColors' | 'columns' | 'write'>;
 
-/** The line at the bottom of a terminal, and how to erase it. */
+/** The last line written to the terminal, and a function that erases it. */
 let lowest: { readonly line: Line; readonly erase: () => void } | undefined;
 
-/** Writes lines, fitted to the width of a terminal. A pipe or a file gets each line whole, so that `grep` finds it. */
+/**
+ * Writes lines, wrapped to the terminal width. Lines are not wrapped for a pipe or a file, so that `grep` can match
+ * them.
+ */
 export const writeTo =
   (stream: Stream) =>
   (...lines: readonly Line[]): void => {
     const isColoured = stream.isTTY && !process.env.NO_COLOR && stream.hasColors();
-    // A terminal that does not know its size reports 0 columns.
+    // A terminal of unknown size reports 0 columns.
     const width = stream.columns || 80;
     for (const line of lines) {
       const parts = stream.isTTY ? fitted(line, width) : [line];
@@ -24,34 +27,37 @@ export const writeTo =
     }
   };
 
-/** Asks for one line of input. Throws `UsageError` if nobody can type it, or if `moot` withdraws the question. */
+/**
+ * Prompts for one line of input. Throws `UsageError` if standard input is not a terminal, or if `cancel` aborts the
+ * prompt.
+ */
 const ask = async (question: string, moot?: AbortSignal): Promise<string> => {
   if (!process.stdin.isTTY)
-    throw new UsageError(`nobody can answer "${question.trim()}": standard input is not a terminal`);
+    throw new UsageError(`cannot prompt for "${question.trim()}": standard input is not a terminal`);
   lowest = undefined;
   const reader = createInterface({ input: process.stdin, output: process.stderr });
   const left = new AbortController();
-  // After Ctrl-C or Ctrl-D, the question would otherwise stay open for ever.
+  // Otherwise, the prompt would stay open forever after Ctrl-C or Ctrl-D.
   reader.once('close', () => left.abort());
   const signal = AbortSignal.any([left.signal, ...(moot ? [moot] : [])]);
   try {
     return (await reader.question(rendered(question, false), { signal })).trim();
   } catch (cause) {
-    throw new UsageError('you gave no answer. Nothing changed.', { cause });
+    throw new UsageError('no input was received. Nothing changed.', { cause });
   } finally {
     reader.close();
   }
 };
 
-/** The output of a command: results go to standard output, and messages to standard error. */
+/** A command's output. Results go to standard output, and messages go to standard error. */
 export const terminal = {
   print: writeTo(process.stdout),
-  /** Prints a result for programs, as JSON. */
+  /** Prints a result as JSON. */
   printData: (value: unknown): void => {
     process.stdout.write(`${jsonText(value)}\n`);
   },
   say: writeTo(process.stderr),
-  /** Erases a line from a terminal, unless something was written after it. Returns whether it did. */
+  /** Erases a line from the terminal, unless something was written after it. Returns whether the line was erased. */
   unsay: (line: Line): boolean => {
     if (lowest?.line !== line) return false;
     lowest.erase();
@@ -59,7 +65,7 @@ export const terminal = {
     return true;
   },
   ask,
-  /** Clears the screen before `--watch` prints the next state. The given lines stay on it. */
+  /** Clears the screen before `--watch` prints the next state, and reprints the given lines. */
   clear: (...kept: readonly Line[]): void => {
     if (!process.stdout.isTTY) return;
     process.stdout.write('\x1b[H\x1b[2J\x1b[3J');
@@ -67,7 +73,7 @@ export const terminal = {
   },
 };
 
-/** Makes or follows a change. After Ctrl-C, prints the warning, because the change may take effect all the same. */
+/** Performs or follows a change. On Ctrl-C, prints the warning, because the change may still take effect. */
 export const interruptible = async <T>(warning: string, change: () => Promise<T>): Promise<T> => {
   const leave = (): void => {
     terminal.say('', warning);

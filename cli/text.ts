@@ -6,25 +6,28 @@ import { unsafe } from '../functions/contract/plain-line.ts';
 const styles = { good: 'green', bad: 'red', warn: 'yellow', dim: 'dim', strong: 'bold' } as const;
 export type Style = keyof typeof styles;
 
-/** A piece of a line. Control characters in it are shown as text. */
+/** A piece of a line. Any control characters in it are escaped. */
 export type Piece = string | Styled | Hang;
 export type Line = Piece | readonly Piece[];
 
 interface Styled {
   readonly text: string;
   readonly style: Style | undefined;
-  /** The page that begins with this piece, or the verdict that it prints. */
+  /** The page that begins with this piece, or the availability result that the piece describes. */
   readonly of?: Page | Verdict | undefined;
 }
 
-/** An empty piece. If a terminal is too narrow for the line, the text after this piece wraps below itself. */
+/**
+ * An empty marker for a hanging indent. If the line is too wide for the terminal, continuation lines align with this
+ * marker.
+ */
 export interface Hang {
   readonly text: '';
   readonly style: undefined;
   readonly hangs: true;
-  /** The lines that replace this one if there is only this much room. Undefined if that is enough. */
+  /** Returns the lines that replace this one at the given width, or undefined if the line fits. */
   readonly within?: (room: number) => readonly Line[] | undefined;
-  /** In a table: the cells of this row, and their titles. */
+  /** For a table row, its cells and their column titles. */
   readonly row?: { readonly titles: readonly string[]; readonly cells: readonly Piece[] };
 }
 
@@ -36,7 +39,7 @@ export const warning = (text: string): Styled => ({ text, style: 'warn' });
 
 export const alarming = (text: string): Styled => ({ text, style: 'bad' });
 
-/** A line that a terminal breaks only for lack of room, and not to give a command a line of its own. */
+/** A line that wraps only if it is too wide, and not just to put a command on its own line. */
 export const compact = (piece: Piece): Line => [
   piece,
   { ...hang, within: (room) => (lengthOf(piece) > room ? [piece] : undefined) },
@@ -44,7 +47,7 @@ export const compact = (piece: Piece): Line => [
 
 export const indented = (line: Line): Line => ['  ', ...[line].flat()];
 
-/** Replaces control characters, and characters that reorder or hide text, with their codes: `\x1b`, `\u202e`. */
+/** Escapes control characters and characters that reorder or hide text, for example as `\x1b` or `\u202e`. */
 export const visible = (text: string): string =>
   text.replace(unsafe, (run) =>
     Array.from({ length: run.length }, (_, index) => escaped(run.charCodeAt(index))).join(''),
@@ -54,7 +57,7 @@ const escaped = (code: number): string => (code < 0x100 ? `\\x${code.toString(16
 
 const unicode = (code: number): string => `\\u${code.toString(16).padStart(4, '0')}`;
 
-/** A value as JSON without control characters, except for the line ends that JSON has outside its strings. */
+/** Formats a value as JSON with all control characters escaped, except for the line breaks outside strings. */
 export const jsonText = (value: unknown): string =>
   JSON.stringify(value, undefined, 2)
     .split('\n')
@@ -63,7 +66,7 @@ export const jsonText = (value: unknown): string =>
     )
     .join('\n');
 
-/** A line as it is written to the terminal. */
+/** Renders a line for the terminal. */
 export const rendered = (line: Line, isColoured: boolean): string =>
   [line]
     .flat()
@@ -78,7 +81,7 @@ const lengthOf = (piece: Piece): number => visible(typeof piece === 'string' ? p
 
 type Row = readonly Piece[];
 
-/** The width of each column, with the gap after it. The last cell of a row does not count. */
+/** Computes the width of each column, including the gap after it. The last cell in a row is ignored. */
 const widthsOf = (rows: readonly Row[]): readonly number[] =>
   Array.from({ length: Math.max(0, ...rows.map((row) => row.length - 1)) }, (_, column) =>
     Math.max(...rows.map((row) => (column < row.length - 1 ? lengthOf(row[column] ?? '') + 2 : 0))),
@@ -89,7 +92,7 @@ const aligned = (row: Row, widths: readonly number[], mark: Hang): Line =>
     column === row.length - 1 ? [mark, cell] : [cell, ' '.repeat((widths[column] ?? 0) - lengthOf(cell))],
   );
 
-/** Aligns the cells of rows in columns. The last cell of a row may have any length: it wraps in its column. */
+/** Aligns rows in columns. The last cell in a row can have any length, because it wraps within its column. */
 export const columns = (rows: readonly Row[]): readonly Line[] => {
   const widths = widthsOf(rows);
   return rows.map((row) => aligned(row, widths, hang));
@@ -99,10 +102,13 @@ export { shellWord } from '../functions/shared/shell-word.ts';
 
 export const linesOf = (text: string): readonly string[] => text.split('\n');
 
-/** A column that is narrower than this is hard to read once it wraps. */
+/** A narrower column is hard to read when it wraps. */
 export const narrowestColumn = 24;
 
-/** Rows in aligned columns under their titles. Columns that a terminal has no room for go below their row. Pure. */
+/**
+ * Formats rows in aligned columns under their titles. Columns that do not fit in the terminal are printed below their
+ * row. Pure.
+ */
 export const table = (titles: readonly string[], rows: readonly Row[]): readonly Line[] => {
   const heads: Row = titles.map((text) => ({ text, style: 'dim' }));
   const all = [heads, ...rows];
@@ -123,23 +129,23 @@ export const table = (titles: readonly string[], rows: readonly Row[]): readonly
   return all.map((row) => aligned(row, widths, { ...hang, within: within(row), row: { titles, cells: row } }));
 };
 
-/** Whether clients can write, as a cell of a table. */
-export const canWrite = { served: 'can write', unserved: 'cannot write', unknown: 'not known' } as const;
+/** The table cell for each write availability state. */
+export const canWrite = { served: 'can write', unserved: 'cannot write', unknown: 'unknown' } as const;
 
-/** The style in which that is shown. */
+/** The style for each write availability state. */
 export const availabilityStyles = { served: 'good', unserved: 'bad', unknown: 'warn' } as const;
 
-/** Names for a summary below a table that has them all. Pure. */
+/** Abbreviates a list of names for a summary below a table that shows all of them. Pure. */
 export const shortList = (names: readonly string[]): string =>
   names.length > 8 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ');
 
-/** Such as `sessions, carts in us-east-1; orders in us-west-2`. Pure. */
+/** Formats locations, such as `sessions, carts in us-east-1; orders in us-west-2`. Pure. */
 export const placesOf = (places: readonly { readonly datastore: string; readonly region: string }[]): string =>
   [...Map.groupBy(places, ({ region }) => region)]
     .map(([region, these]) => `${shortList(these.map(({ datastore }) => datastore))} in ${region}`)
     .join('; ');
 
-/** An instant for people: `21:30:28 UTC`, with its date unless that is today. Pure. */
+/** Formats a time as `21:30:28 UTC`, adding the date if it is not today. Pure. */
 export const timeText = (instant: string | number | Date, now: number): string => {
   const [day, time = ''] = new Date(instant).toISOString().split('T');
   return `${new Date(now).toISOString().startsWith(`${day}T`) ? '' : `${day} `}${time.slice(0, 8)} UTC`;

@@ -1,11 +1,11 @@
-/** An error that people can correct. Its message is one line that says where the problem is and what to do. */
+/** An error that the user can fix. Its message is one line that says where the problem is and what to do. */
 export class UsageError extends Error {
   override readonly name: string = 'UsageError';
   /** The exit status. 2 means that nothing was changed. */
   readonly status: number = 2;
 }
 
-/** A change was requested, but whether it took effect is unknown. */
+/** A change was requested, but it is unknown whether it took effect. */
 export class OutcomeUnknown extends UsageError {
   override readonly name = 'OutcomeUnknown';
   override readonly status = 1;

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
 import { reference, referenceFile } from './reference.ts';
 
-/** Run `node cli/write-reference.ts` after a change of a help text. It writes docs/cli.md. */
+/** Generates docs/cli.md. Run `node cli/write-reference.ts` after you change any help text. */
 writeFileSync(referenceFile, reference());

@@ -1,7 +1,7 @@
 import { type EndpointResolvedConfig, resolveEndpointConfig } from '@smithy/core/endpoints';
 import { UsageError } from '../usage-error.ts';
 
-/** The services that gdf calls, by the SDK's ids. */
+/** The SDK service IDs of the services that gdf calls. */
 const services = [
   'CloudWatch',
   'DynamoDB',
@@ -17,29 +17,29 @@ const services = [
 ];
 
 /**
- * One line for each endpoint that the environment or the profile puts in the place of AWS's own. Throws `UsageError` if
- * one is no URL.
+ * Returns one line for each endpoint that the environment or the profile overrides. Throws `UsageError` if an override
+ * is not a URL.
  */
 export const describeEndpoints = async (): Promise<readonly string[]> => {
   const configured = await Promise.all(services.map(async (service) => ({ service, url: await endpointOf(service) })));
   return [...Map.groupBy(configured, ({ url }) => url)].flatMap(([url, those]) => {
     if (url === undefined) return [];
-    const setting = variables().find((name) => process.env[name] === url) ?? 'endpoint_url of the profile';
+    const setting = variables().find((name) => process.env[name] === url) ?? 'endpoint_url in the profile';
     if (!/^https?:\/\//i.test(url) || !URL.canParse(url))
       throw new UsageError(`${setting}: expected a URL that begins with https:// or http://`);
     const calls =
       those.length === services.length ? 'All calls' : `Calls to ${those.map(({ service }) => service).join(', ')}`;
-    return [`${calls} go to ${new URL(url).origin}, as ${setting} says.`];
+    return [`${calls} go to ${new URL(url).origin}, as set by ${setting}.`];
   });
 };
 
-/** Makes every SDK client of this process call one address, whatever the environment and the profile say. */
+/** Points every SDK client in this process to one address, overriding the environment and the profile. */
 export const forceEndpoint = (address: string): void => {
   for (const name of variables()) delete process.env[name];
   Object.assign(process.env, {
     AWS_ENDPOINT_URL: address,
     AWS_IGNORE_CONFIGURED_ENDPOINT_URLS: 'false',
-    // The SDK refuses either of these together with an endpoint.
+    // The SDK rejects either of these options in combination with a custom endpoint.
     AWS_USE_FIPS_ENDPOINT: 'false',
     AWS_USE_DUALSTACK_ENDPOINT: 'false',
   });
@@ -50,7 +50,10 @@ const variables = (): readonly string[] =>
     .filter((name) => name.startsWith('AWS_ENDPOINT_URL'))
     .sort();
 
-/** Asks the SDK, so that what is printed is what its clients do. It needs only the service's id for that. */
+/**
+ * Resolves the endpoint through the SDK, so that the printed value matches what its clients use. The resolver needs
+ * only the service ID.
+ */
 export const endpointOf = async (serviceId: string): Promise<string | undefined> => {
   const resolved: EndpointResolvedConfig = resolveEndpointConfig({ serviceId } as never);
   return resolved.serviceConfiguredEndpoint?.();

@@ -6,10 +6,12 @@ import type { Session } from '../session.ts';
 import { askInTime } from './reach-aws.ts';
 import { reconcileVariables, type Variables } from './reconcile-variables.ts';
 
-/** All datastores share one journal, and so its connections. */
+/** All datastores share one journal and its connections. */
 const opened = new WeakMap<Variables, Journal>();
 
-/** The journal of a Region. CloudFormation generated the name of its table, which `Reconcile` has in a variable. */
+/**
+ * Opens a Region's journal. CloudFormation generates the table name, so it is read from the environment of `Reconcile`.
+ */
 export const journalIn = async (session: Session, region: Region): Promise<Journal> => {
   const found = await reconcileVariables(session, region);
   const open = opened.get(found) ?? journal(session.world(region, { journalTable: found[variables.journalTable] }));
@@ -17,7 +19,7 @@ export const journalIn = async (session: Session, region: Region): Promise<Journ
   return open;
 };
 
-/** What the journal of a Region says about the incident of a datastore, or why it did not say in time. */
+/** Reads a datastore's incident from a Region's journal. Returns the failure if the read fails or times out. */
 export const readIncidentIn = (
   session: Session,
   { name, region }: { readonly name: string; readonly region: Region },

@@ -9,21 +9,21 @@ import type { Transport } from '../../functions/middleware/transport.ts';
 import { UsageError } from '../usage-error.ts';
 import { isExempt, type ProxySetting, proxyIn } from './proxy.ts';
 
-/** What stands between this machine and AWS. */
+/** The proxy and TLS settings for connections to AWS. */
 interface Network {
   readonly proxy?: ProxySetting | undefined;
   readonly secureContext?: SecureContext | undefined;
 }
 
-/** The proxy and the certificates that the AWS CLI would use. Throws `UsageError` if a setting cannot be used. */
+/** Returns the proxy and certificates that the AWS CLI would use. Throws `UsageError` if a setting is invalid. */
 export const readNetwork = async (): Promise<Network> => ({
   proxy: proxyIn(process.env),
   secureContext: await trustedCertificates(),
 });
 
-/** The layer under gdf's SDK clients. It extends every deadline that is shorter than `minMs`. */
+/** Creates the HTTP transport for gdf's SDK clients. Timeouts shorter than `minMs` are raised to `minMs`. */
 export const transportOver = ({ proxy, secureContext }: Network, minMs: number): Transport => {
-  // By default, Node gives each address of a name 250 ms, which is too short for a distant Region.
+  // By default, Node tries each resolved address for 250 ms, which is too short for a distant Region.
   const autoSelectFamilyAttemptTimeout = Math.max(500, Math.round(minMs / 4));
   const options = { keepAlive: true, maxSockets: 50, autoSelectFamilyAttemptTimeout, secureContext };
   return ({ connectionTimeout, requestTimeout }) => ({
@@ -31,26 +31,28 @@ export const transportOver = ({ proxy, secureContext }: Network, minMs: number):
     requestTimeout: Math.max(requestTimeout, minMs),
     socketTimeout: Math.max(requestTimeout, minMs),
     throwOnRequestTimeout: true,
-    // Each client has its own agent, because a client that is destroyed closes all connections of its agent.
+    // Each client gets its own agent, because destroying a client closes all of its agent's connections.
     httpsAgent: proxy ? new Tunnel(proxy, options) : new Direct(options),
   });
 };
 
-/** As in the AWS CLI, a bundle replaces the usual certificate authorities. Undefined if none is named. */
+/**
+ * As in the AWS CLI, a CA bundle replaces the default certificate authorities. Undefined if no bundle is configured.
+ */
 const trustedCertificates = async (): Promise<SecureContext | undefined> => {
   const profile = getProfileName({});
   const [setting, file] = process.env.AWS_CA_BUNDLE
     ? ['AWS_CA_BUNDLE', process.env.AWS_CA_BUNDLE]
-    : [`ca_bundle of the profile ${profile}`, (await parseKnownFiles({}))[profile]?.ca_bundle];
+    : [`ca_bundle in the profile ${profile}`, (await parseKnownFiles({}))[profile]?.ca_bundle];
   if (!file) return undefined;
-  const unusable = (why: string): UsageError => new UsageError(`${setting}: ${why}; name a file of PEM certificates`);
+  const unusable = (why: string): UsageError => new UsageError(`${setting}: ${why}; specify a PEM certificate file`);
   let ca: string;
   try {
     ca = readFileSync(file, 'utf8');
   } catch (error) {
     throw unusable(`${file} cannot be read (${Object(error).code})`);
   }
-  if (!ca.includes('CERTIFICATE-----')) throw unusable(`${file} holds no certificate`);
+  if (!ca.includes('CERTIFICATE-----')) throw unusable(`${file} does not contain a certificate`);
   return createSecureContext({ ca });
 };
 
@@ -61,7 +63,7 @@ class Direct extends Agent {
   }
 }
 
-/** Connects through the proxy, except to the hosts of `NO_PROXY`. */
+/** Connects through the proxy, except to hosts listed in `NO_PROXY`. */
 class Tunnel extends HttpsProxyAgent<string> {
   private readonly setting: ProxySetting;
   private readonly tls: AgentOptions;
@@ -84,18 +86,21 @@ class Tunnel extends HttpsProxyAgent<string> {
       throw this.failure(`cannot be reached (${Object(cause).code ?? Object(cause).message})`, { cause });
     });
     if (status === 200) return namingRejections(socket);
-    // The library would hand the proxy's answer to the SDK as if it came from AWS.
-    const answer = status === 407 ? 'asks for a login (407)' : `answers ${status} for ${target.host}`;
+    // The library would pass the proxy's response to the SDK as if it came from AWS.
+    const answer = status === 407 ? 'requires authentication (407)' : `returned ${status} for ${target.host}`;
     throw this.failure(answer, { $metadata: { httpStatusCode: status } });
   }
 
-  /** Never shows the URL of the proxy, which may hold a password. */
+  /** Never prints the proxy URL, which may contain a password. */
   private failure(what: string, evidence: object): Error {
     return Object.assign(new Error(`the proxy ${this.setting.url.host} ${what}`), { name: 'ProxyFailed' }, evidence);
   }
 }
 
-/** Names the error of a certificate that is not trusted. The SDK passes on only the name and message of some errors. */
+/**
+ * Gives untrusted-certificate errors a distinct name, because the SDK preserves only the name and message of some
+ * errors.
+ */
 const namingRejections = <Socket extends Duplex>(socket: Socket): Socket =>
   socket.prependOnceListener('error', (error) => {
     if (Object(socket).authorizationError) error.name = 'CertificateRejected';

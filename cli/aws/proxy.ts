@@ -1,14 +1,14 @@
 import { UsageError } from '../usage-error.ts';
 
-/** The proxy for HTTPS, and the entries of `NO_PROXY`. */
+/** The HTTPS proxy and the entries in `NO_PROXY`. */
 export interface ProxySetting {
   readonly url: URL;
   readonly exempt: readonly string[];
 }
 
 /**
- * Reads the variables as the AWS CLI does: a name in lower case comes first, and a proxy without a scheme speaks HTTP.
- * Throws `UsageError` if the proxy cannot be used. Pure.
+ * Reads the proxy variables as the AWS CLI does: lowercase names take precedence, and the scheme defaults to HTTP.
+ * Throws `UsageError` if the proxy URL is invalid. Pure.
  */
 export const proxyIn = (environment: NodeJS.ProcessEnv): ProxySetting | undefined => {
   const variable = environment.https_proxy === undefined ? 'HTTPS_PROXY' : 'https_proxy';
@@ -21,7 +21,7 @@ export const proxyIn = (environment: NodeJS.ProcessEnv): ProxySetting | undefine
   return { url: new URL(text), exempt: exempt.map((entry) => entry.trim().replace(/^\.+/, '')).filter(Boolean) };
 };
 
-/** Whether `NO_PROXY` has the host or one of its domains, with or without the port. Pure. */
+/** Whether `NO_PROXY` lists the host or a parent domain, with or without the port. Pure. */
 export const isExempt = (
   { exempt }: ProxySetting,
   { host, port }: { readonly host: string; readonly port: number },

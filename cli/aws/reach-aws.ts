@@ -17,7 +17,7 @@ import { describeEndpoints, forceEndpoint } from './endpoints.ts';
 import { readNetwork, transportOver } from './network.ts';
 import { playedAt, sandboxAddress } from './sandbox.ts';
 
-/** The options that decide which AWS endpoint and which credentials are used, and how long an answer may take. */
+/** The options that select the AWS endpoint, the credentials and the timeout. */
 export interface Access {
   readonly profile?: string | undefined;
   readonly sandbox?: true | undefined;
@@ -26,26 +26,26 @@ export interface Access {
   readonly timeout?: number | undefined;
 }
 
-/** The way from this machine to AWS, or to what stands in its place. */
+/** The connection to AWS, or to a substitute such as the sandbox. */
 export interface Aws {
-  /** What the functions' adapters need to call it. */
+  /** The settings that the functions' adapters need to call AWS. */
   readonly link: Pick<Runtime, 'credentials' | 'transport' | 'log'>;
   /** SDK clients for calls that the functions' adapters do not make. */
   readonly connect: Connect;
-  /** The result of a call, or `dark` if it takes longer than `--timeout`. */
+  /** Returns the result of a call, or `dark` (unreachable) if the call takes longer than `--timeout`. */
   readonly inTime: <T>(who: string, call: Promise<CallResult<T>>) => Promise<CallResult<T>>;
-  /** What people were told about where calls go, if not to AWS's own endpoints. */
+  /** The notices that were printed about endpoint overrides. */
   readonly notices: readonly Line[];
 }
 
 const usualTimeoutSeconds = 2.5;
 
-/** Logs nothing: a failed call is reported where its answer is missing. */
+/** Discards log output. A failed call is reported where its result would have been shown. */
 const log: Runtime['log'] = { info: () => {}, warn: () => {} };
 
 /**
- * Finds the endpoints, the network and the credentials, once for all Regions. `regions` are those in which a role may
- * be assumed, in that order. Throws `UsageError` if there are no credentials.
+ * Resolves the endpoints, network settings and credentials once for all Regions. `regions` lists the Regions in which a
+ * role may be assumed, in order of preference. Throws `UsageError` if there are no credentials.
  */
 export const reachAws = async (access: Access, regions: readonly Region[]): Promise<Aws> => {
   const { sandbox, port, profile, timeout } = access;
@@ -66,27 +66,27 @@ export const reachAws = async (access: Access, regions: readonly Region[]): Prom
 
 const warning = (text: string): Line => ({ text, style: 'warn' });
 
-/** Limits the time of a call. */
+/** Applies a timeout to a call. */
 export const within =
   (seconds: number): Aws['inTime'] =>
   (who, call) => {
-    const dark = { outcome: 'dark', detail: `${who} did not answer within ${seconds} s` } as const;
+    const dark = { outcome: 'dark', detail: `${who} did not respond within ${seconds} s` } as const;
     return Promise.race([call, setTimeout(seconds * 1000, dark, { ref: false })]);
   };
 
-/** What became of a call that may reject, or take longer than `--timeout`. Never rejects. */
+/** Returns the outcome of a call that may reject or exceed `--timeout`. Never rejects. */
 export const askInTime = <T>({ inTime }: Pick<Aws, 'inTime'>, who: string, call: () => Promise<T>) =>
   inTime(who, attempt(call));
 
 const chooseProfile = async (profile: string): Promise<void> => {
-  // For a profile that does not exist, the SDK would go on to other credentials, such as the role of this machine.
+  // If the profile does not exist, the SDK would fall back to other credentials, such as the instance role.
   const sections = Object.keys(await parseKnownFiles({}));
   known(
     'profile',
     profile,
     sections.filter((name) => !/^(sso-session|services)\./.test(name)),
   );
-  // The SDK reads a profile's endpoints only if the environment names the profile.
+  // The SDK reads a profile's endpoints only if the profile is set in the environment.
   process.env.AWS_PROFILE = profile;
 };
 
@@ -97,20 +97,21 @@ const chooseSandbox = async (port: string | undefined): Promise<Line> => {
   const address = sandboxAddress(port);
   forceEndpoint(address);
   await playedAt(address);
-  return { text: `On the sandbox at ${address}, not on AWS.`, style: 'dim' };
+  return { text: `Using the sandbox at ${address}, not AWS.`, style: 'dim' };
 };
 
-/** Longer than for other calls, because no command works without credentials. */
+/** Longer than for other calls, because every command needs credentials. */
 const deadlines = { connectionTimeout: 3000, requestTimeout: 10_000, maxAttempts: 2 };
 
 /**
- * The credentials that the AWS CLI would find, for all Regions. A role is assumed in the first of `regions` whose STS
- * answers, so that a lost Region locks nobody out.
+ * Resolves credentials as the AWS CLI would, for all Regions. A role is assumed in the first of `regions` where STS
+ * responds, so that a Region outage does not lock operators out.
  */
 const credentialsVia = (transport: Transport, regions: readonly Region[]): (() => Promise<Credentials>) => {
   const network = () => ({ requestHandler: transport(deadlines), maxAttempts: deadlines.maxAttempts });
   return defaultProvider({
-    // No Region here: it would outrank `sso_region`, the only Region in which IAM Identity Center knows the session.
+    // Do not set a Region: it would override `sso_region`, the only Region where the IAM Identity Center session is
+    // valid.
     clientConfig: network(),
     roleAssumer: (source, role) =>
       inFirstThatAnswers(regions, (region) => getDefaultRoleAssumer({ ...network(), region })(source, role)),

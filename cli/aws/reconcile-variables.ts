@@ -5,12 +5,15 @@ import type { Session } from '../session.ts';
 
 export type Variables = Readonly<Record<string, string | undefined>>;
 
-/** Lambda answers 15 such calls a second, and there may be more datastores. So an answer is used for this long. */
+/**
+ * Lambda allows 15 of these calls per second, and there may be more datastores than that, so responses are cached for
+ * this long.
+ */
 const keptMs = 30_000;
 
 const kept = new WeakMap<Session, Map<Region, { readonly at: number; readonly variables: Promise<Variables> }>>();
 
-/** The environment variables of a Region's `Reconcile`. They say what is deployed there. */
+/** Returns the environment variables of a Region's `Reconcile` function, which describe what is deployed there. */
 export const reconcileVariables = (session: Session, region: Region): Promise<Variables> => {
   const ofSession = kept.get(session) ?? new Map();
   kept.set(session, ofSession);

@@ -4,10 +4,13 @@ import { parseJson } from '../../functions/contract/parse-json.ts';
 import { gdf, sandboxPort } from '../programs.ts';
 import { UsageError } from '../usage-error.ts';
 
-/** Where a sandbox says what it plays. No call of AWS has this path, because no bucket has such a name. */
+/**
+ * The path at which a sandbox reports the configuration that it simulates. It cannot collide with an AWS call, because
+ * it is not a valid bucket name.
+ */
 export const playedPath = '/_sandbox/played';
 
-/** A sandbox changes the configuration that it is given: it has its own endpoints, and `--tls` adds TLS. */
+/** A sandbox modifies the configuration that it is given: it substitutes its own endpoints, and `--tls` enables TLS. */
 const Played = z.object({
   config: Config,
   /** The hash of the configuration before these changes. */
@@ -18,13 +21,16 @@ export type Played = z.infer<typeof Played>;
 export const sandboxAddress = (port = String(sandboxPort)): string => `http://127.0.0.1:${port}`;
 
 /**
- * What the sandbox at an address plays. Undefined if the answer does not say so, as that of version 0.2.0. Throws
- * `UsageError` if nothing answers.
+ * Fetches the configuration that a sandbox simulates. Undefined if the response does not include it, as in version
+ * 0.2.0. Throws `UsageError` if there is no response.
  */
 export const playedAt = async (address: string): Promise<Played | undefined> =>
   Played.safeParse(await documentAt(address, playedPath)).data;
 
-/** Where a sandbox says what the clients of a datastore need, in place of the VPC's DNS, Amazon's authority and a secret. */
+/**
+ * The path at which a sandbox serves a datastore's connection details. They replace the VPC's DNS, Amazon's certificate
+ * authority and the secret.
+ */
 export const cacheAccessPath = (datastore: string): string => `/_sandbox/access/${datastore}`;
 
 const CacheAccess = z.object({
@@ -35,12 +41,12 @@ const CacheAccess = z.object({
 });
 export type CacheAccess = z.infer<typeof CacheAccess>;
 
-/** Throws `UsageError` if the sandbox does not say. */
+/** Throws `UsageError` if the sandbox does not provide the connection details. */
 export const cacheAccessAt = async (address: string, datastore: string): Promise<CacheAccess> => {
   const { data } = CacheAccess.safeParse(await documentAt(address, cacheAccessPath(datastore)));
   if (data) return data;
   throw new UsageError(
-    `the sandbox at ${address} is older than gdf, or does not play ${datastore}: start it again with ${gdf} sandbox up`,
+    `the sandbox at ${address} is older than gdf, or does not simulate ${datastore}: restart it with ${gdf} sandbox up`,
   );
 };
 
@@ -49,7 +55,7 @@ const documentAt = async (address: string, path: string): Promise<unknown> => {
     const answer = await fetch(`${address}${path}`, { signal: AbortSignal.timeout(10_000) });
     return parseJson(await answer.text());
   } catch (cause) {
-    const remedy = `start one with ${gdf} sandbox up, or name its --port`;
-    throw new UsageError(`no sandbox answers at ${address}: ${remedy}`, { cause });
+    const remedy = `start one with ${gdf} sandbox up, or specify its --port`;
+    throw new UsageError(`no sandbox is responding at ${address}: ${remedy}`, { cause });
   }
 };

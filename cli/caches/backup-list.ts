@@ -7,16 +7,21 @@ import { dateOf } from '../../functions/shared/time.ts';
 import { indented, type Line, type Piece, table, warning } from '../text.ts';
 import type { Stored } from './read-stored.ts';
 
-/** The backups of a cache, newest first. This is also the JSON of `gdf backups`. */
+/** The backups of a cache, most recent first. This is also the JSON output of `gdf backups`. */
 export interface BackupList {
   readonly cache: string;
   readonly backups: readonly Listed[];
-  /** For each Region that can restore, and was read: what it takes if people name no backup. Null if nothing. */
+  /**
+   * The default backup for a restore, for each restore Region that could be read. Null if the Region has no usable
+   * backup.
+   */
   readonly restoreTakes: Readonly<Record<Region, string | null>>;
   readonly unread: readonly Region[];
 }
 
-/** A backup with its copy. Without a manifest, only its name is known. */
+/**
+ * A backup and its copy. Without a manifest, only the name is known. `doubt` is the reason why the backup is suspect.
+ */
 interface Listed {
   readonly backup: string;
   readonly dataFrom: string | undefined;
@@ -24,14 +29,14 @@ interface Listed {
   readonly keys: number | undefined;
   readonly bytes: number | undefined;
   readonly completeIn: readonly Region[];
-  /** The files that are absent, replaced or unreadable, for each Region that has the manifest. */
+  /** The files that are missing, replaced or unreadable, for each Region that has the manifest. */
   readonly missing: Readonly<Record<Region, readonly string[]>>;
   readonly doubt: string | undefined;
 }
 
 type Placed = FoundBackup & { readonly region: Region };
 
-/** Merges what the Regions store. Pure. */
+/** Merges the backups stored in all Regions into one list. Pure. */
 export const backupList = ([name, cache]: readonly [string, BackedUpCache], stored: readonly Stored[]): BackupList => {
   const all = stored.flatMap(({ region, found }) => valueIfAnswered(found)?.map((each) => ({ ...each, region })) ?? []);
   const timeOf = (places: readonly Placed[]): number => Math.min(...places.map(({ at }) => at));
@@ -63,18 +68,18 @@ const listed = ([backup, places]: readonly [string, readonly Placed[]]): Listed 
   };
 };
 
-/** The list for people. Pure. */
+/** Formats the list for the terminal. Pure. */
 export const backupListLines = ({ cache, backups, restoreTakes, unread }: BackupList): readonly Line[] => {
   const title: Line = { text: cache, style: 'strong' };
   if (backups.length === 0)
-    return [title, unread.length > 0 ? '  No backup could be read.' : '  There is no backup yet.'];
+    return [title, unread.length > 0 ? '  No backups could be read.' : '  There are no backups yet.'];
   const taken = Map.groupBy(Object.keys(restoreTakes), (region) => restoreTakes[region]);
   const rows = backups.map((each) => rowOf(each, taken.has(each.backup)));
   const notes = [
     ...[...taken].map(([backup, regions]) =>
       backup
-        ? `* A restore in ${regions.join(' or ')} takes ${backup}.`
-        : `A restore in ${regions.join(' or ')} finds no complete backup without doubt.`,
+        ? `* A restore in ${regions.join(' or ')} would use ${backup}.`
+        : `A restore in ${regions.join(' or ')} would not find a complete, good backup.`,
     ),
     ...backups.flatMap(notesOn),
   ];
@@ -82,7 +87,7 @@ export const backupListLines = ({ cache, backups, restoreTakes, unread }: Backup
   return [title, ...lines, ...(notes.length > 0 ? ['', ...notes.map(indented)] : [])];
 };
 
-/** What follows the list if most keys of the last good backup expire before the next one. Pure. */
+/** The warning printed after the list if most keys in the last good backup will expire before the next backup. Pure. */
 export const expiryLinesOf = ({ every }: BackedUpCache, stored: readonly Stored[]): readonly Line[] => {
   const good = newestBackup(stored.flatMap(({ found }) => valueIfAnswered(found) ?? []));
   const notes = expiryWarning(good?.manifest, { every, isCopy: good?.isOfDatastore === true });
@@ -98,7 +103,7 @@ const rowOf = ({ backup, dataFrom, keys, bytes, completeIn, doubt }: Listed, isT
 ];
 
 const notesOn = ({ backup, doubt, missing }: Listed): readonly string[] => [
-  ...(doubt === undefined ? [] : [`? ${backup} is in doubt: ${doubt}.`]),
+  ...(doubt === undefined ? [] : [`? ${backup} is suspect: ${doubt}.`]),
   ...Object.entries(missing).map(([region, files]) => `Missing or damaged in ${region}: ${files.join(', ')}.`),
 ];
 

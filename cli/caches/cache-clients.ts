@@ -15,7 +15,10 @@ import { dateOf } from '../../functions/shared/time.ts';
 import { clusterInUse } from './cache-clusters.ts';
 import { type CacheReading, type CacheRegion, isEdited, isUnwatched, regionInUse } from './read-cache.ts';
 
-/** What is known of the clients of a cache but the services, by the notes of `WatchCaches` and by ElastiCache. Pure. */
+/**
+ * Evaluates whether a cache's clients can write, based on the records of `WatchCaches` and on ElastiCache. Ignores ECS
+ * services. Pure.
+ */
 export const verdictOfCache = (reading: CacheReading): Pick<Known, 'clients' | 'summary'> => {
   const { cache, regions, follows, now } = reading;
   if (follows !== undefined)
@@ -24,28 +27,28 @@ export const verdictOfCache = (reading: CacheReading): Pick<Known, 'clients' | '
   const own = regions.find(({ region }) => region === inUse?.region);
   if (!inUse || !own) {
     const isRead = regions.every(({ published }) => published.outcome === 'answered');
-    const detail = isRead ? 'no parameter names a cluster' : 'gdf could not read which cluster they use';
+    const detail = isRead ? 'no parameter points to a cluster' : 'gdf could not determine which cluster they use';
     return { clients: { state: 'unknown', detail } };
   }
   const outage = outageOf({ regions, now });
   return { clients: outage ? inOutage(outage, own) : withoutOutage(reading, { inUse, own }) };
 };
 
-/** The same in words: the member `clients` of the JSON. Pure. */
+/** Describes the state of a cache's clients, for `clients` in the JSON output. Pure. */
 export const clientsOfCache = (reading: CacheReading): Pick<Availability, 'state' | 'detail'> => {
   const { clients, summary } = verdictOfCache(reading);
-  // The state leaves out the services, as released. The words must not vouch for them.
+  // For compatibility, `state` ignores the ECS services. The description must not imply that they are healthy.
   const { state } = leadOf({ clients: { ...clients, services: [] } }, reading.cache);
   return { state, detail: leadOf({ summary, clients }, reading.cache).line };
 };
 
 const inOutage = ({ cause, since, downSince = since }: Outage, { region, notes }: CacheRegion): Verdict => {
-  // Only the other Region has noted this outage, and it makes no test write.
+  // Only the other Region has recorded this outage, and that Region does not perform test writes.
   if (notes.outcome !== 'answered')
-    return { state: 'unserved', detail: `${region} has not answered since ${dateOf(downSince)}` };
+    return { state: 'unserved', detail: `${region} has not responded since ${dateOf(downSince)}` };
   const refusal = cause?.refusal;
-  const why = refusal === undefined ? '' : `, and the cache answers ${describeRefusal({ refusal })}`;
-  return { state: 'unserved', detail: `writes to ${region} have failed since ${dateOf(downSince)}${why}` };
+  const why = refusal === undefined ? '' : `, and the cache returns ${describeRefusal({ refusal })}`;
+  return { state: 'unserved', detail: `writes to ${region} have been failing since ${dateOf(downSince)}${why}` };
 };
 
 const withoutOutage = (
@@ -54,13 +57,13 @@ const withoutOutage = (
 ): Verdict => {
   const edited = regions
     .filter(isEdited)
-    .map(({ region }) => ({ ...stranded(region, 'somebody edited the parameter'), mayBeHighest: true }) as const);
+    .map(({ region }) => ({ ...stranded(region, 'the parameter was edited manually'), mayBeHighest: true }) as const);
   if (isUnwatched(own, now))
-    return { state: 'unknown', detail: `the alarm caches-unwatched is not OK in ${own.region}`, groups: edited };
+    return { state: 'unknown', detail: `the caches-unwatched alarm is not OK in ${own.region}`, groups: edited };
   const differences = differencesIn(regions);
   const unchanged =
     differences.includes('RecordNotChanged') &&
-    ({ state: 'unserved', why: 'the record could not be changed' } as const);
+    ({ state: 'unserved', why: 'the DNS record could not be updated' } as const);
   const record =
     cache.dns === 'none' ? [] : [{ kind: 'dns', name: cache.dns.record, state: 'served', ...unchanged } as const];
   if (differences.includes('Unconfirmed'))
@@ -74,8 +77,13 @@ const withoutOutage = (
   const groups = [...edited, ...parameters, ...record];
   const place = placeOf({ region: own.region, id: idIfNeeded(cache, inUse) });
   return seemsUp(own)
-    ? { state: 'served', isDoubtful: true, detail: `${place} is in use, and no failed write is noted`, groups }
-    : { state: 'unknown', detail: `${place} is in use, and gdf has not seen that it works`, groups };
+    ? {
+        state: 'served',
+        isDoubtful: true,
+        detail: `${place} is in use, and no failed writes have been recorded`,
+        groups,
+      }
+    : { state: 'unknown', detail: `${place} is in use, but gdf could not confirm that it works`, groups };
 };
 
 const stranded = (name: Region, why: string): Group => ({ kind: 'parameter', name, state: 'unserved', why });
@@ -85,7 +93,7 @@ const seemsUp = ({ notes, cluster }: CacheRegion): boolean => {
   return notes.outcome === 'answered' && (isUsable(status) || status === 'modifying');
 };
 
-/** The condition of the cluster in use, by what its own Region has noted. Undefined if no parameter names one. Pure. */
+/** Evaluates the active cluster from its own Region's records. Undefined if no parameter points to a cluster. Pure. */
 export const judgeCache = (reading: CacheReading): InUse | undefined => {
   const [verdict, inUse] = [judgeRegion(reading), clusterInUse(reading)];
   const id = inUse && idIfNeeded(reading.cache, inUse);
@@ -99,22 +107,24 @@ const judgeRegion = (reading: CacheReading): InUse | undefined => {
   const outage = outageOf(reading);
   const refusal = outage?.cause?.refusal;
   if (refusal !== undefined)
-    return { region, condition: 'refusing', refusal, detail: `${region} answers ${describeRefusal({ refusal })}` };
+    return { region, condition: 'refusing', refusal, detail: `${region} returns ${describeRefusal({ refusal })}` };
   if (outage)
     return own.notes.outcome === 'answered'
-      ? { region, condition: 'dead', detail: `${region} takes no writes` }
-      : { region, condition: 'unseen', detail: `${region} does not answer` };
+      ? { region, condition: 'dead', detail: `${region} is not accepting writes` }
+      : { region, condition: 'unseen', detail: `${region} is not responding` };
   return seemsUp(own) && !isUnwatched(own, reading.now) && !differencesIn([own]).includes('Unconfirmed')
-    ? { region, condition: 'served', detail: `${region} notes no failed write` }
-    : { region, condition: 'unknown', detail: `whether ${region} takes writes is not known` };
+    ? { region, condition: 'served', detail: `${region} has not recorded any failed writes` }
+    : { region, condition: 'unknown', detail: `unknown whether ${region} accepts writes` };
 };
 
-/** The open outage of the cluster that clients use. A note counts only while `WatchCaches` would close it. Pure. */
+/**
+ * Finds the ongoing outage of the active cluster. A record counts only while `WatchCaches` is able to close it. Pure.
+ */
 export const outageOf = ({ regions, now }: Pick<CacheReading, 'regions' | 'now'>): Outage | undefined => {
   const own = regions.find(({ region }) => region === regionInUse(regions));
-  // A Region whose own parameter is wrong does not follow its outage any more.
+  // A Region whose parameter is wrong no longer tracks its outage.
   if (!own || differencesIn([own]).includes('Unconfirmed')) return undefined;
-  // The other Region notes only that this one does not answer it. That may be a cut link.
+  // The other Region records only that this Region is unreachable, which may be a network partition.
   const doesAnswer = own.notes.outcome === 'answered' || isUsable(valueIfAnswered(own.cluster)?.status);
   return (doesAnswer ? [own] : regions)
     .filter((each) => !isUnwatched(each, now))
@@ -122,7 +132,9 @@ export const outageOf = ({ regions, now }: Pick<CacheReading, 'regions' | 'now'>
     .find(({ servedSince, replaced }) => servedSince === undefined && replaced === undefined);
 };
 
-/** A paged loss of keys on which nobody has decided. Without a backup, there is nothing to decide. Pure. */
+/**
+ * Finds a paged key loss that still needs an operator's decision. Without a backup, there is nothing to decide. Pure.
+ */
 export const lossOf = ({ cache, follows, regions, good }: CacheReading): Loss | undefined => {
   const holders = regions.filter(({ region }) => follows !== undefined || region === regionInUse(regions));
   return (
@@ -134,11 +146,11 @@ export const lossOf = ({ cache, follows, regions, good }: CacheReading): Loss | 
   );
 };
 
-/** What `WatchCaches` finds wrong in these Regions. Pure. */
+/** Lists the differences that `WatchCaches` has detected in these Regions. Pure. */
 export const differencesIn = (regions: readonly CacheRegion[]): readonly string[] => [
   ...new Set(regions.flatMap(({ notes }) => valueIfAnswered(notes)?.differences ?? [])),
 ];
 
-/** For the exit status. The clients of a datastore's copy count with that datastore. */
+/** Used for the exit status. The clients of a datastore's copy are counted with that datastore. */
 export const isCacheServed = (reading: CacheReading): boolean =>
   reading.follows !== undefined || clientsOfCache(reading).state === 'served';

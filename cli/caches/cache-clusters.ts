@@ -9,25 +9,28 @@ import { clusterNamedBy, firstIn } from '../../functions/state/named-cluster.ts'
 import { highestOf } from '../../functions/state/published-parameter.ts';
 import type { CacheReading } from './read-cache.ts';
 
-/** The clusters in a reading of a cache. All of this file is pure. */
+/** Helpers that look up clusters in a `CacheState`. Every function in this file is pure. */
 
 type Read = Pick<CacheReading, 'cache' | 'regions'>;
 
-/** The cluster to which the highest epoch leads clients. Undefined if no parameter was read. */
+/** The cluster that the highest epoch points clients to. Undefined if no parameter could be read. */
 export const clusterInUse = ({ cache, regions }: Read): Cluster | undefined => {
   const parameter = highestOf(regions.map(({ published }) => valueIfAnswered(published)));
   return parameter && clusterNamedBy(cache, parameter);
 };
 
-/** Every id of the cache, with what ElastiCache says of it. */
+/** Lists every cluster ID of the cache with its ElastiCache description. */
 export const seenClusters = ({ cache, regions }: Read): readonly SeenCluster[] =>
   regions.flatMap(({ region, cluster, both }) => both ?? [{ ...firstIn(cache, region), found: cluster }]);
 
-/** Undefined if the cluster was not read, or does not exist. */
+/** Undefined if the cluster could not be read or does not exist. */
 export const viewOf = (reading: Read, cluster: Cluster): ClusterView | undefined =>
   valueIfAnswered(seenClusters(reading).find((each) => isSame(each, cluster))?.found);
 
-/** The cache with the spares that a run would use. A Region whose journal was not read gets the benefit of the doubt. */
+/**
+ * Returns the cache with the spares that a run would use. If a Region's journal could not be read, its spare is assumed
+ * to be usable.
+ */
 export const withUsableSpares = (reading: Read): BackedUpCache => {
   const reported = reading.regions.flatMap(({ region, notes, both = [] }) =>
     (valueIfAnswered(notes)?.spares ?? both).filter((each) => each.region === region),
@@ -35,7 +38,7 @@ export const withUsableSpares = (reading: Read): BackedUpCache => {
   return withKnownSpares(reading.cache, { reported, inUse: clusterInUse(reading) });
 };
 
-/** Of these clusters, the one that a restore would create. */
+/** Picks the cluster that a restore would create from the given candidates. */
 export const refugeAmong = (reading: Read, clusters: readonly Cluster[]): SeenCluster =>
   chooseRefuge(seenClusters(reading).filter((seen) => clusters.some((each) => isSame(each, seen))));
 

@@ -35,24 +35,24 @@ import { clientsOfCache, isCacheServed, outageOf } from './cache-clients.ts';
 import { clusterInUse, seenClusters, viewOf } from './cache-clusters.ts';
 import { type CacheReading, type CacheRegion, isUnwatched, regionInUse, unreadAmong } from './read-cache.ts';
 
-/** Whether a Region could restore a cache. `checkedAt` is the last check of `MeasureBackups`. */
+/** Whether a Region could restore a cache. `checkedAt` is the time of the last `MeasureBackups` check. */
 interface CacheReadiness extends LastCheck<RestoreFinding> {
   readonly kind: 'backups';
-  /** The failure is that gdf could not read enough to judge. */
+  /** Set if the failure is that gdf could not read enough data to evaluate readiness. */
   readonly isUnread?: true;
-  /** The time of the data in the newest complete backup. */
+  /** The snapshot time of the latest complete backup. */
   readonly dataFrom: string | undefined;
   readonly lastPass: LastTests['passed'];
-  /** Clients use this Region, which has no spare. So the other one would restore the cache. */
+  /** Clients use this Region and it has no spare, so a restore would run in the other Region. */
   readonly isInUse?: true;
-  /** The cache is of a kind that needs a proof, and no test has given it. */
+  /** This type of cache requires a restore test, and none has passed yet. */
   readonly isUnproven?: true;
   readonly isReady: boolean;
 }
 
 /**
- * One for each Region that restores, or would have to. Backups, tests and clusters count as they are now, and all else as
- * of the last check. Pure.
+ * Evaluates each Region that is configured to restore the cache or would have to. Backups, tests and clusters reflect
+ * the current state. Everything else comes from the last check. Pure.
  */
 export const cacheReadiness = (reading: CacheReading): readonly CacheReadiness[] => {
   const refuge = refugeOf(reading.cache, regionInUse(reading.regions));
@@ -63,20 +63,20 @@ const readinessIn = (read: CacheRegion, reading: CacheReading): CacheReadiness =
   const { region, notes, backup, cluster } = read;
   const { deployment, name, cache, isUnproven, now } = reading;
   const inUse = clusterInUse(reading);
-  // With a spare, the Region of the clients is the first to restore.
+  // With a spare, the clients' Region is the first choice for a restore.
   const isInUse = region === inUse?.region && spareIn(cache, region) === undefined;
   const { check, tests, spares } = { ...valueIfAnswered(notes) };
   const noted = (check?.findings ?? []).filter((each) => {
     if (each.subject === 'backup') return backup?.outcome !== 'answered';
     if (subjectsOfRefuge.includes(each.subject)) return cluster.outcome !== 'answered' && each.subject === 'cluster';
-    // Every test leaves its cluster for some minutes.
+    // The cluster of a restore test always remains for a few minutes afterwards.
     return each.subject !== 'testCluster' || hasLasted(each, now);
   });
   const tested =
     tests && isTestedIn(cache, region) && !isInUse
       ? testFindings(tests, { deployment, name, cache, region, settings: check?.settings, now })
       : [];
-  // The cluster of a restore that runs is in nobody's way.
+  // A cluster that belongs to a running restore is not a blocker.
   const clusters = seenClusters(reading)
     .filter((each) => each.region === region)
     .map(({ id, found }) => ({ id, cluster: reading.run?.region === region ? undefined : valueIfAnswered(found) }));
@@ -86,8 +86,8 @@ const readinessIn = (read: CacheRegion, reading: CacheReading): CacheReadiness =
   const untested = isUnproven && !isInUse ? [...tested.filter(isBlocking), unproven(deployment, name)] : tested;
   const isNamed = ofRefuge.some(({ subject }) => subject === 'cluster');
   const blocked = isNamed || isCertain(reading) ? howToAllowTest(place) : undefined;
-  const todo = blocked && isNamed ? 'A test cannot start while a cluster is in the way.' : blocked;
-  // The copy of a datastore has no clients that could miss a setting.
+  const todo = blocked && isNamed ? 'A test cannot start while an existing cluster is blocking it.' : blocked;
+  // A datastore's copy has no clients, so missing settings do not matter.
   const lacking = reading.follows === undefined ? settingsFindings(valueIfAnswered(backup), { cache, region }) : [];
   const findings = [
     ...ofRefuge,
@@ -119,7 +119,7 @@ const readinessIn = (read: CacheRegion, reading: CacheReading): CacheReadiness =
 };
 
 const onReads = ({ notes, published, cluster, backup }: CacheRegion): string | undefined => {
-  // The last check stands in for the cluster and the backups.
+  // If the cluster or the backups cannot be read, the last check is used instead.
   const needed = {
     journal: notes,
     parameter: published,
@@ -133,38 +133,41 @@ const onReads = ({ notes, published, cluster, backup }: CacheRegion): string | u
 const isCertain = (reading: CacheReading): boolean =>
   isCacheServed(reading) && unreadAmong(reading.regions).length === 0;
 
-/** The cluster in the way may be the one that clients use, or the last one with data, until gdf has seen otherwise. */
+/**
+ * Until gdf has verified otherwise, the blocking cluster may be the one that clients use or the last one that has the
+ * data.
+ */
 const withSafeTodo = (finding: RestoreFinding, reading: CacheReading): RestoreFinding => {
   if (isCertain(reading) || !subjectsOfRefuge.includes(finding.subject)) return finding;
   return {
     ...finding,
     todo: print(
       reading.deployment,
-      advice`Change nothing yet. See first where clients write: ${gdfCommand('status', reading.name)}`,
+      advice`Do not change anything yet. First check where clients are writing: ${gdfCommand('status', reading.name)}`,
     ),
   };
 };
 
-/** A Region of an earlier release has never checked, which is no failure. */
+/** A Region that runs an earlier release has never run this check, which is not a failure. */
 const onCheck = (checkedAt: string | undefined, now: Date): string | undefined => {
   const ageMs = checkedAt === undefined ? 0 : now.getTime() - Date.parse(checkedAt);
-  return ageMs > 2 * hourMs ? `MeasureBackups has not checked for ${durationOf(ageMs)}. See its log.` : undefined;
+  return ageMs > 2 * hourMs ? `MeasureBackups has not run a check for ${durationOf(ageMs)}. Check its log.` : undefined;
 };
 
-/** The Region that clients use makes the backups, and knows whether it reaches the other one. */
+/** The active Region creates the backups, so it can detect whether the other Region is reachable. */
 const onLink = (region: Region, { regions }: CacheReading): string | undefined => {
   const away = nameOf({ reason: 'StandbyAway', of: region });
   const seenBy = regions.find(({ notes }) => valueIfAnswered(notes)?.differences?.includes(away))?.region;
-  return seenBy && `${seenBy} gets no answer from this Region (StandbyAway), so new backups may not arrive`;
+  return seenBy && `${seenBy} cannot reach this Region (StandbyAway), so new backups may not arrive`;
 };
 
-/** Only the Region that restores can report the loss of the one that clients use. */
+/** Only the recovery Region can report the loss of the active Region. */
 const onWatch = (read: CacheRegion, { follows, now }: CacheReading): string | undefined =>
   follows === undefined && isUnwatched(read, now)
-    ? 'the alarm caches-unwatched is not OK, so this Region might not report an outage. See that alarm in the runbook.'
+    ? 'the caches-unwatched alarm is not OK, so this Region might not report an outage. See that alarm in the runbook.'
     : undefined;
 
-/** How the cache has changed since its newest backup, as far as a restore would not follow. */
+/** Finds changes to the cache since its latest backup that a restore would not reproduce. */
 const onChanges = ({ region, backup, notes }: CacheRegion, reading: CacheReading): readonly RestoreFinding[] => {
   const { cache, deployment, name } = reading;
   const manifest = valueIfAnswered(backup);
@@ -172,12 +175,12 @@ const onChanges = ({ region, backup, notes }: CacheRegion, reading: CacheReading
   const order = manifest && clusterOrder({ manifest, bucket: '' }, { cache, region });
   if (!manifest || !order) return [];
   const present = { ...seenSince(manifest.dataFrom, valueIfAnswered(notes)?.check) };
-  const todo = print(deployment, advice`Make a new backup: ${gdfCommand('backup', name)}`);
+  const todo = print(deployment, advice`Create a new backup: ${gdfCommand('backup', name)}`);
   const noted = changeWarnings(order, { present, manifest }).filter(({ subject }) => subject !== 'nodeType');
   return [...onNodeType(manifest, { region, reading }), ...noted].map((finding) => ({ ...finding, todo }));
 };
 
-/** A restore keeps a larger node type only within a family, and only once a check has seen it. */
+/** A restore keeps a larger node type only within the same family, and only after a check has observed it. */
 const onNodeType = (
   { nodeType: had }: Manifest,
   { region, reading }: { readonly region: Region; readonly reading: CacheReading },
@@ -185,7 +188,7 @@ const onNodeType = (
   const inUse = clusterInUse(reading);
   const present = inUse && viewOf(reading, inUse)?.nodeType;
   if (!present || !had || present === had || reading.cache.restore[region]?.nodeType !== undefined) return [];
-  const detail = `The cache runs on ${present}, and its newest backup may be restored on ${had}`;
+  const detail = `The cache runs on ${present}, but its latest backup may be restored on ${had}`;
   return [{ reason: 'RestoreDiffers', subject: 'nodeType', detail }];
 };
 
@@ -196,7 +199,7 @@ const onBackup = (
   if (backup?.outcome !== 'answered') return [];
   if (!backup.value) return [noBackup(deployment, { name, region })];
   if (now.getTime() - Date.parse(backup.value.dataFrom) <= 2 * intervalMs(cache.every)) return [];
-  const detail = `The newest backup without a doubt is older than twice ${cache.every}`;
+  const detail = `The last good backup is older than twice the backup interval of ${cache.every}`;
   return [
     {
       reason: 'backup-age',
@@ -204,59 +207,64 @@ const onBackup = (
       detail,
       todo: print(
         deployment,
-        advice`Read the last execution of "${machineName(names.backup)}", or run: ${gdfCommand('backups', name)}`,
+        advice`Check the last execution of "${machineName(names.backup)}", or run: ${gdfCommand('backups', name)}`,
       ),
     },
   ];
 };
 
-/** A cache that is down may well be ready for a restore. So an outage changes no verdict, but people must see it. Pure. */
+/**
+ * A cache that is down can still be ready for a restore. An outage therefore does not affect the result, but it must be
+ * shown. Pure.
+ */
 export const outageLines = (reading: CacheReading, flags: string): readonly Line[] =>
   outageOf(reading)
     ? [
         { text: `${reading.name}: ${clientsOfCache(reading).detail}`, style: 'bad' },
-        `  See what to do first: ${gdf} status ${reading.name}${flags}`,
+        `  For the next step, run: ${gdf} status ${reading.name}${flags}`,
       ]
     : [];
 
-/** A backup whose keys expire can be restored all the same, so this changes no verdict. Pure. */
+/** A backup can be restored even if its keys expire, so this warning does not affect the result. Pure. */
 export const expiryNotes = ({ good, cache, follows }: CacheReading): readonly string[] =>
   expiryWarning(good, { every: cache.every, isCopy: follows !== undefined });
 
-/** Those notes for a single cache. If they cannot be known, their absence must not pass for good news. Pure. */
+/**
+ * The expiry warnings for a single cache. If expiry is unknown, this says so, because no output would look like good
+ * news. Pure.
+ */
 export const expiryLines = (reading: CacheReading): readonly Line[] => {
   const { name, good } = reading;
   if (good && !boundAt(good, 0))
-    return [`${name}: The cache reports no TTLs, so how many keys a restore would bring back is unknown.`];
+    return [`${name}: The cache does not report TTLs, so the number of keys that a restore would recover is unknown.`];
   return expiryNotes(reading).map((note, index) => (index === 0 ? warning(`${name}: ${note}`) : `  ${note}`));
 };
 
-/** Whether the caches are ready for a restore, in one line. None if there are no caches. Pure. */
+/** A one-line summary of whether the caches are ready for a restore. Empty if there are no caches. Pure. */
 export const cacheReadinessVerdict = (all: readonly CacheReadiness[]): readonly Conclusion[] => {
   const unready = all.filter(({ isReady, isUnread }) => !isReady && !isUnread);
   if (unready.length > 0) return [{ state: 'unready', text: `Not ready for a restore: ${placesOf(unready)}.` }];
   const unread = all.filter(({ isUnread }) => isUnread);
-  if (unread.length > 0)
-    return [{ state: 'unready', text: `Whether a restore would work is not known: ${placesOf(unread)}.` }];
+  if (unread.length > 0) return [{ state: 'unready', text: `Restore readiness is unknown: ${placesOf(unread)}.` }];
   const unchecked = all.filter(({ checkedAt }) => checkedAt === undefined);
   if (unchecked.length > 0)
-    return [{ state: 'unconfirmed', text: `Not checked yet for a restore: ${placesOf(unchecked)}.` }];
+    return [{ state: 'unconfirmed', text: `Restore readiness has not been checked yet: ${placesOf(unchecked)}.` }];
   const names = [...new Set(all.flatMap(({ isUnproven, datastore }) => (isUnproven ? datastore : [])))];
   if (names.length > 0)
     return [{ state: 'unconfirmed', text: `Unproven until a restore test has loaded the data: ${names.join(', ')}.` }];
   return all.length > 0 ? [{ state: 'ready', text: 'Ready for a restore.' }] : [];
 };
 
-/** What people read about the next restore in a Region. Pure. */
+/** Builds the row that shows whether a Region is ready for a restore. Pure. */
 export const cacheReadinessRow = (
   session: Pick<Session, 'config' | 'flags' | 'awsFlags'>,
   { readiness, now }: { readonly readiness: CacheReadiness; readonly now: Date },
 ): Row => {
   const { datastore, region, checkedAt, findings, failure, dataFrom, lastPass, isInUse, isReady } = readiness;
   const ago = (instant: string): string => durationOf(now.getTime() - Date.parse(instant));
-  const whenReady = isInUse ? 'clients use this Region' : 'nothing was found against a restore';
+  const whenReady = isInUse ? 'clients use this Region' : 'no blockers for a restore';
   const verdict = isReady ? whenReady : 'a restore would not work';
-  const unchecked = isReady ? 'MeasureBackups has not checked yet' : verdict;
+  const unchecked = isReady ? 'MeasureBackups has not run a check yet' : verdict;
   const head = checkedAt ? `${verdict} (last full check ${ago(checkedAt)} ago)` : unchecked;
   return {
     where: `${datastore} in ${region}`,
@@ -264,7 +272,7 @@ export const cacheReadinessRow = (
     text: failure ?? head,
     notes: readiness.isUnread ? [lookAgain(`ready ${datastore}`, session.flags)] : [],
     facts: [
-      ...(dataFrom === undefined ? [] : [`The newest backup is ${ago(dataFrom)} old.`]),
+      ...(dataFrom === undefined ? [] : [`The latest backup is ${ago(dataFrom)} old.`]),
       ...(lastPass ? [`A restore test ${describePass(lastPass, now)}.`] : []),
     ],
     findings: findings.map(({ reason, subject, detail, todo, isBlocking }) => ({

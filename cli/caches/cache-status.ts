@@ -18,7 +18,7 @@ import { seenClusters } from './cache-clusters.ts';
 import { adviceOf } from './cache-todo.ts';
 import { type CacheReading, type CacheRegion, isEdited, regionInUse } from './read-cache.ts';
 
-/** The state of a cache for people: who can write, what to do, and one line for each Region. Pure. */
+/** Formats a cache's status: write availability, recommended actions, and one line per Region. Pure. */
 export const cacheStatusLines = (reading: CacheReading, flags: string): readonly Line[] => [
   ...leadLines(reading.name, leadOfCache(reading, flags), reading.deployment),
   ...waysHome(reading, flags).map((way) => `  If yours cannot, ${way}`),
@@ -26,14 +26,14 @@ export const cacheStatusLines = (reading: CacheReading, flags: string): readonly
   ...serviceLines(reading.services),
 ];
 
-/** What lies between the first lines and the services. The overview repeats whatever is styled as a warning. Pure. */
+/** The lines between the headline and the services. The overview repeats any text that is styled as a warning. Pure. */
 export const cacheDetailLines = (reading: CacheReading): readonly Line[] => {
-  const head = ['REGION', 'CLUSTER', 'PARAMETER POINTS TO', 'NEWEST BACKUP', 'LAST RESTORE TEST'];
+  const head = ['REGION', 'CLUSTER', 'PARAMETER POINTS TO', 'LATEST BACKUP', 'LAST RESTORE TEST'];
   const rows = reading.regions.map((each) => rowOf(each, reading));
   return ['', ...table(head, rows).map(indented)];
 };
 
-/** The first lines. Pure. */
+/** Builds the headline of a cache's status. Pure. */
 export const leadOfCache = (reading: CacheReading, flags: string): Lead => {
   const subject = { ...reading, inUse: regionInUse(reading.regions) };
   return statusLead({ ...verdictOfCache(reading), ...adviceOf(reading, flags) }, subject, {
@@ -45,24 +45,31 @@ export const leadOfCache = (reading: CacheReading, flags: string): Lead => {
 /** Whether the exit status of `gdf status` is 0 for this cache. Pure. */
 export const isCacheWell = (reading: CacheReading): boolean => isCacheServed(reading) && doAllFollow(reading.services);
 
-/** These follow the warning of a missing path. No check sees an application that cannot reach its cache. */
+/**
+ * The failback options printed after the warning about missing connectivity. No check can detect an application that
+ * cannot reach its cache.
+ */
 export const waysHome = (reading: CacheReading, flags: string): readonly string[] => {
   const { name, cache, regions } = reading;
   const { home } = cache;
   const atHome = seenClusters(reading).filter(({ region }) => region === home);
   const command = (how: string): string => `${gdf} restore ${name} ${how} --region ${home} --dry-run${flags}`;
-  // Such an application has written nothing abroad, so its old cluster may have the newest data.
+  // An application without connectivity has not written to the recovery Region, so its old cluster may have the latest
+  // data.
   const ways = atHome.some(({ found }) => isUsable(valueIfAnswered(found)?.status))
-    ? [`see what the cluster in ${home} still holds: ${command('--existing')}`]
+    ? [`check what the cluster in ${home} still contains: ${command('--existing')}`]
     : atHome.some(isFree) && cache.restore[home]
-      ? [`see how to go home: ${command('--fresh')}`]
+      ? [`preview a failback: ${command('--fresh')}`]
       : [];
-  // In an outage, the warning is about the move that the next step offers.
+  // During an outage, the warning refers to the cutover that the next step proposes.
   const isBusy = outageOf(reading) || reading.run;
   return isBusy || namesPath(cache, { from: home, to: regionInUse(regions) ?? home }) ? [] : ways;
 };
 
-/** The dry run that moves a cache back with its present data, while its old cluster at home still exists. Pure. */
+/**
+ * The dry-run command that fails a cache back with its current data while its old cluster still exists in the home
+ * Region. Pure.
+ */
 export const freshMoveHome = (reading: CacheReading, flags: string): string | undefined => {
   const { name, cache, regions, run } = reading;
   const { home } = cache;
@@ -75,7 +82,7 @@ export const freshMoveHome = (reading: CacheReading, flags: string): string | un
 
 const rowOf = (read: CacheRegion, { cache, now }: CacheReading): readonly Piece[] => {
   const { region, cluster, both, published, notes, backup } = read;
-  if (isSilent(read)) return [region, { text: 'does not answer', style: 'bad' }];
+  if (isSilent(read)) return [region, { text: 'not responding', style: 'bad' }];
   const own: readonly Piece[] = [
     region,
     both ? bothCell(both) : cell(cluster, (found) => found?.status ?? 'none'),
@@ -112,7 +119,7 @@ const bothCell = (both: readonly SeenCluster[]): Piece => {
 const cell = <T>(read: CallResult<T>, show: (value: T) => Piece): Piece =>
   read.outcome === 'answered' ? show(read.value) : { text: 'not read', style: 'warn' };
 
-/** The state of a cache for programs. It has the main members of a datastore's state, so that scripts can read both. */
+/** A cache's status as JSON. It shares its main fields with a datastore's status, so that scripts can handle both. */
 export const cacheStatusData = (reading: CacheReading) => ({
   datastore: reading.name,
   kind: 'backups',
@@ -134,7 +141,7 @@ export const cacheStatusData = (reading: CacheReading) => ({
   })),
 });
 
-/** Null if there is no backup, and undefined if that is not known. */
+/** Null if there is no backup. Undefined if the backups could not be read. */
 const backupData = (read: NonNullable<CacheRegion['backup']>, now: Date) => {
   if (read.outcome !== 'answered') return undefined;
   if (!read.value) return null;

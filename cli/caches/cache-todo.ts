@@ -29,17 +29,18 @@ import { cacheReadiness } from './cache-readiness.ts';
 import { type CacheReading, type CacheRegion, isEdited, isUnwatched, regionInUse, unreadAmong } from './read-cache.ts';
 
 /**
- * The next step for a cache. A restore loses writes, so it is advised only for a noted outage, and only in a Region
- * that gdf has read. `todos` is empty only after every read. Pure.
+ * Recommends the next step for a cache. Because a restore loses writes, it is recommended only for a recorded outage,
+ * and only in a Region that gdf could read. `todos` is empty only if every read succeeded. Pure.
  */
 export const adviceOf = (reading: CacheReading, flags: string): Advised => {
   const command = (verb: string): string => `${gdf} ${verb} ${reading.name}${flags}`;
-  const unread = `Not everything in ${unreadAmong(reading.regions).join(' and ')} could be read. ${lookAgain(`status ${reading.name}`, flags)}`;
-  const words = { command, unread, hindered: `A restore would not work. See why: ${command('ready')}` };
+  const unread = `Some data in ${unreadAmong(reading.regions).join(' and ')} could not be read. ${lookAgain(`status ${reading.name}`, flags)}`;
+  const words = { command, unread, hindered: `A restore would not work. For details: ${command('ready')}` };
   const inUse = judgeCache(reading);
   if (inUse && outageOf(reading)) return inOutage({ ...reading, inUse }, words);
-  if (reading.run) return { todos: [`${runLine(reading.run)} Wait for it. To see it: ${command('history')}`] };
-  // A cluster may take writes for minutes after its deletion has begun.
+  if (reading.run)
+    return { todos: [`${runLine(reading.run)} Wait for it to finish. To view it: ${command('history')}`] };
+  // A cluster may accept writes for several minutes after its deletion has started.
   const used = reading.follows === undefined ? clusterInUse(reading) : undefined;
   const isDeleting = used && viewOf(reading, used)?.status === 'deleting';
   if (isDeleting) return { todos: [`${afterDeletion(used)} To choose one: ${command('backups')}`] };
@@ -48,11 +49,11 @@ export const adviceOf = (reading: CacheReading, flags: string): Advised => {
 
 interface Advised {
   readonly todos: readonly string[];
-  /** Set in an outage. */
+  /** Set during an outage. */
   readonly step?: CacheStep;
-  /** When to take a step that loses writes. */
+  /** The condition under which a step that loses writes should be taken. */
   readonly condition?: string;
-  /** The move that the step offers. */
+  /** The cutover that the step proposes. */
   readonly move?: Move | undefined;
 }
 
@@ -82,15 +83,13 @@ const inOutage = (reading: InOutage, words: Words): Advised => {
     todos: [
       [todo, howTo(step, { reading, target }, words) ?? []].flat().join(' '),
       ...(isDeleted(outage.used) && !reading.run ? [replacedLine(reading, inUse)] : []),
-      ...(mayStay
-        ? [`${stayLine(move)} To check that: ${words.command('restore')} --region ${move.from} --dry-run`]
-        : []),
+      ...(mayStay ? [`${stayLine(move)} To check: ${words.command('restore')} --region ${move.from} --dry-run`] : []),
     ],
     move: movingSteps.includes(step) ? move : undefined,
   };
 };
 
-/** What to type for a step. */
+/** Returns the command for a step, with a short introduction. */
 const howTo = (
   step: CacheStep,
   { reading: { cache, run, stopped }, target }: { readonly reading: InOutage; readonly target: SeenCluster },
@@ -100,31 +99,31 @@ const howTo = (
   const { region, id, found } = target;
   switch (step) {
     case 'AwaitRun':
-      return `${run && runLine(run)} To see it: ${command('history')}`;
+      return `${run && runLine(run)} To view it: ${command('history')}`;
     case 'ChooseBackup':
       return `To choose one: ${command('backups')}`;
     case 'ReadRefuge':
       return unread;
-    // The same request continues a restore. Another one may restore another backup.
+    // Repeating the same request resumes a restore. A different request might restore a different backup.
     case 'ResumeRestore':
       return stopped
-        ? `Somebody has stopped it. To continue: ${restore({ region: stopped.region, ...stopped.asked })}`
-        : `ElastiCache is creating its cluster, but no run is seen. To continue: ${restore(askedFor(valueIfAnswered(found)))}`;
+        ? `It was stopped manually. To resume: ${restore({ region: stopped.region, ...stopped.asked })}`
+        : `ElastiCache is creating its cluster, but no run was found. To resume: ${restore(askedFor(valueIfAnswered(found)))}`;
     case 'CompareClusters':
-      return `To see that: ${restore({ existing: true, region, clusterId: idIfNeeded(cache, target), dryRun: true })}`;
+      return `To check: ${restore({ existing: true, region, clusterId: idIfNeeded(cache, target), dryRun: true })}`;
     case 'ConfigureRestore':
     case 'CorrectFindings':
-      return `To see what it needs: ${command('ready')}`;
+      return `For details: ${command('ready')}`;
     case 'ClearRefuge':
-      return `${inTheWayLine(id, valueIfAnswered(found)?.status)} See what to do: ${restore({ region, dryRun: true })}`;
+      return `${inTheWayLine(id, valueIfAnswered(found)?.status)} For next steps: ${restore({ region, dryRun: true })}`;
     case 'Restore':
-      return `To do that: ${restore()}`;
+      return `To restore: ${restore()}`;
     default:
       return undefined;
   }
 };
 
-/** The steps whose command may lead the clients to the other Region. */
+/** The steps whose command may move clients to the other Region. */
 const movingSteps: readonly CacheStep[] = [
   'ResumeRestore',
   'CompareClusters',
@@ -151,7 +150,7 @@ const outageIn = ({ cache, regions, run, stopped, inUse }: InOutage, seen: SeenC
 };
 
 const refugeIn = ({ cluster, published, backup, notes }: CacheRegion): CacheOutage['refuge'] => {
-  // An unread parameter may say that clients have moved there already.
+  // If the parameter could not be read, clients may already have moved to this Region.
   if (cluster.outcome !== 'answered' || published.outcome !== 'answered') return undefined;
   if (!cluster.value && backup && backup.outcome !== 'answered') return undefined;
   const isHindered = !valueIfAnswered(backup) || lastingObstacles(valueIfAnswered(notes)?.check).length > 0;
@@ -162,7 +161,7 @@ const withoutOutage = (reading: CacheReading, { command, unread, hindered }: Wor
   const { regions, now } = reading;
   const loss = lossOf(reading);
   if (loss)
-    return `Keys were lost (check of ${dateOf(loss.at)}), so new backups are in doubt. Go back to a backup, or accept the loss: see "An emptied cache" in the runbook. To see the backups: ${command('backups')}`;
+    return `Keys were lost (detected at ${dateOf(loss.at)}), so new backups are suspect. Restore a backup or accept the loss: see "An emptied cache" in the runbook. To list the backups: ${command('backups')}`;
   const problems = [
     ...(regions.some(isEdited) ? ['ParameterEdited'] : []),
     ...differencesIn(regions),
@@ -172,17 +171,17 @@ const withoutOutage = (reading: CacheReading, { command, unread, hindered }: Wor
   if (unreadAmong(regions).length > 0) return unread;
   const own = regions.find(({ region }) => region === regionInUse(regions));
   if (clientsOfCache(reading).state === 'unserved' && isUsable(valueIfAnswered(own?.cluster)?.status))
-    return 'WatchCaches tries to correct that every minute. If it lasts, point those clients to the cluster yourself.';
+    return 'WatchCaches tries to fix this every minute. If the problem persists, point the affected clients to the cluster manually.';
   if (!isCacheServed(reading))
-    return `WatchCaches checks every minute. Look again in a few minutes: ${command('status')}`;
+    return `WatchCaches checks every minute. Check again in a few minutes: ${command('status')}`;
   const readiness = cacheReadiness(reading);
   const spare = readiness.find(({ findings }) => findings.some(({ subject }) => subject === 'cluster'));
   if (spare)
-    return `${spare.region} has a cluster that the parameter does not name. It blocks a restore there. See what to do: ${command('ready')}`;
+    return `${spare.region} has a cluster that the parameter does not point to. That cluster blocks a restore in the Region. For next steps: ${command('ready')}`;
   if (readiness.some(({ isReady }) => !isReady)) return hindered;
   const findings = readiness.flatMap((each) => each.findings);
   const open = findings.find(({ pagedAt, reason }) => pagedAt || reason === 'backup-age');
-  if (open) return `${open.reason} is open. See what to do: ${command('ready')}`;
+  if (open) return `${open.reason} is unresolved. For next steps: ${command('ready')}`;
   const untested = readiness.find((each) => each.findings.some(({ reason }) => reason === 'RestoreUntested'));
   if (!untested) return undefined;
   const inUse = clusterInUse(reading);
@@ -190,7 +189,7 @@ const withoutOutage = (reading: CacheReading, { command, unread, hindered }: Wor
     (each) => each.region === untested.region && valueIfAnswered(each.found) && !isSame(inUse, each),
   );
   if (unused)
-    return `${unused.region} has a cluster that the parameter does not name. No restore test runs beside it. See what to do: ${command('ready')}`;
+    return `${unused.region} has a cluster that the parameter does not point to. Restore tests cannot run while it exists. For next steps: ${command('ready')}`;
   const atHome = untested.region === reading.cache.home ? ` --region ${untested.region}` : '';
-  return `When it suits you, test a restore: ${command('restore')} --test${atHome}`;
+  return `When convenient, test a restore: ${command('restore')} --test${atHome}`;
 };

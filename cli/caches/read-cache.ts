@@ -51,28 +51,28 @@ interface Notes {
   readonly outage: Outage | undefined;
   readonly tests: LastTests;
   readonly check: RestoreCheck | undefined;
-  /** The paged losses of keys in `CacheRegion.cluster`. */
+  /** The key losses in `CacheRegion.cluster` that have been paged. */
   readonly losses?: readonly Loss[];
-  /** The spares that the other Region knows. */
+  /** The spares that the other Region has reported. */
   readonly spares?: readonly Cluster[];
-  /** The differences that `WatchCaches` finds. */
+  /** The differences that `WatchCaches` has detected. */
   readonly differences?: readonly string[];
-  /** The last value of the parameter that `WatchCaches` has confirmed. */
+  /** The last parameter value that `WatchCaches` confirmed. */
   readonly confirmed?: PublishedEndpoint | undefined;
 }
 
-/** What one Region knows of a cache under `backups`. Each part can fail separately. */
+/** The state of a cache listed under `backups`, as read from one Region. Each read can fail independently. */
 export interface CacheRegion {
   readonly region: Region;
-  /** With a spare: the cluster in use, or else the one that a restore here would take. */
+  /** With a spare, this is the active cluster, or otherwise the cluster that a restore in this Region would use. */
   readonly cluster: CallResult<ClusterView | undefined>;
-  /** Both clusters of a Region with a spare. */
+  /** Both clusters, if the Region has a spare. */
   readonly both?: readonly SeenCluster[];
   readonly published: PublishedResult;
   readonly notes: CallResult<Notes>;
-  /** The state of the alarm `caches-unwatched`, if it exists. */
+  /** The state of the `caches-unwatched` alarm, if it exists. */
   readonly watchAlarm?: AlarmView['state'] | 'unread' | undefined;
-  /** The newest complete backup. Absent in a Region that restores nothing. */
+  /** The latest complete backup. Absent if the Region is not configured for restores. */
   readonly backup?: CallResult<Manifest | undefined>;
 }
 
@@ -80,30 +80,31 @@ export interface CacheReading {
   readonly deployment: Deployment;
   readonly name: string;
   readonly cache: BackedUpCache;
-  /** The datastore whose cluster it is, if any. */
+  /** The datastore that the cluster belongs to, if any. */
   readonly follows: string | undefined;
   readonly regions: readonly CacheRegion[];
-  /** The newest backup without a doubt, in either Region. */
+  /** The last good backup in either Region. */
   readonly good?: Manifest | undefined;
-  /** The cache needs a proof, and neither Region shows one. */
+  /** The cache requires a restore test, and neither Region has a record that one passed. */
   readonly isUnproven?: boolean;
-  /** The oldest restore that is seen to run. */
+  /** The oldest restore that is still running. */
   readonly run?: RestoreExecution | undefined;
-  /** Otherwise the last one that somebody has just stopped. */
+  /** If no restore is running, the latest one that was stopped recently. */
   readonly stopped: RestoreExecution | undefined;
   readonly now: Date;
   readonly services?: readonly PlacedState[];
 }
 
-/** The caches that a command shows, and whether they count for its exit status. */
+/** The caches that a command shows, and whether they affect its exit status. */
 export interface Caches {
   readonly shown: readonly [string, BackedUpCache][];
   readonly doCount: boolean;
 }
 
 /**
- * The datastore or cache of that name, or all of both without a name. Throws `UsageError` for an unknown name. Scripts
- * expect only datastores, so caches are in the JSON and in the exit status only if people ask for them.
+ * Selects the datastore or cache with the given name, or all datastores and caches if no name is given. Throws
+ * `UsageError` for an unknown name. Existing scripts expect only datastores, so the JSON output and the exit status
+ * include caches only on request.
  */
 export const subjectsNamed = (
   config: Config,
@@ -119,13 +120,13 @@ export const subjectsNamed = (
   return { datastores, caches: { shown: doCount || asked.output === 'text' ? all.filter(isWanted) : [], doCount } };
 };
 
-/** Reads a cache from both its Regions at once. Changes nothing, never rejects, and takes at most `--timeout`. */
+/** Reads a cache's state from both Regions concurrently. Read-only, never rejects, and returns within `--timeout`. */
 export const readCache = async (
   session: Session,
   [name, cache]: readonly [string, BackedUpCache],
   runs: Restores = restoresOf(session),
 ): Promise<CacheReading> => {
-  // S3's client takes long to load, and a configuration without `backups` does not need it.
+  // The S3 client is slow to load and is not needed unless `backups` is configured.
   const { objects } = await import('../../functions/aws/objects.ts');
   const readRegion = async (region: Region) => {
     const world = session.world(region);
@@ -189,17 +190,17 @@ export const readCache = async (
   };
 };
 
-/** The restores that run or were just stopped, for one reading of any number of caches. */
+/** Lists running and recently stopped restores. The result is shared by all caches that are read together. */
 export const restoresOf = (session: Session): Restores =>
   askingOnce({
     list: (region, status) => session.inTime(region, restores(session.world(region)).list(region, status)),
   });
 
-/** The Region to which the highest epoch leads clients. Undefined if no parameter was read. Pure. */
+/** The Region that the highest epoch points clients to. Undefined if no parameter could be read. Pure. */
 export const regionInUse = (regions: readonly Pick<CacheRegion, 'published'>[]): Region | undefined =>
   highestOf(regions.map(({ published }) => valueIfAnswered(published)))?.primaryRegion;
 
-/** The Regions of which gdf could not read every part. Pure. */
+/** Lists the Regions in which at least one read failed. Pure. */
 export const unreadAmong = (regions: readonly CacheRegion[]): readonly Region[] =>
   regions.flatMap(({ region, cluster, published, notes, backup, watchAlarm }) =>
     watchAlarm === 'unread' || [cluster, published, notes, backup].some((read) => read && read.outcome !== 'answered')
@@ -207,22 +208,25 @@ export const unreadAmong = (regions: readonly CacheRegion[]): readonly Region[] 
       : [],
   );
 
-/** Whether a Region's parameter holds invalid text, or a host outside ElastiCache. Pure. */
+/** Whether a Region's parameter contains invalid text or a host outside ElastiCache. Pure. */
 export const isEdited = ({ published, notes }: CacheRegion): boolean => {
   const [parameter, confirmed] = [valueIfAnswered(published), valueIfAnswered(notes)?.confirmed];
   if (parameter) return hasForeignHost(parameter, confirmed && targetOf(confirmed));
-  // No function can repair a SecureString, so nobody must be told to wait for that.
+  // The functions cannot repair a SecureString, so the operator must not be told to wait for a repair.
   return isGarbled(published) && !isEncrypted(published);
 };
 
-/** A new alarm has no data for some minutes. In that time, the first publication shows that `WatchCaches` runs. Pure. */
+/**
+ * A new alarm has no data for the first few minutes. Until then, the first publication shows that `WatchCaches` is
+ * running. Pure.
+ */
 export const isUnwatched = ({ watchAlarm, published }: CacheRegion, now: Date): boolean => {
   const { epoch, promotedAt = '' } = { ...valueIfAnswered(published) };
   const isNew = epoch?.counter === 1 && now.getTime() - Date.parse(promotedAt) < 10 * minuteMs;
   return watchAlarm === 'ALARM' || (watchAlarm === 'INSUFFICIENT_DATA' && !isNew);
 };
 
-/** Only the parameters of a cache, for a command that must know where its clients are. */
+/** Reads only a cache's parameters, for commands that need to know where its clients are. */
 export const readParameters = (
   session: Session,
   [name, { replicationGroups }]: readonly [string, BackedUpCache],
@@ -234,7 +238,7 @@ export const readParameters = (
     })),
   );
 
-/** The copy of a datastore has no clients, whatever an earlier release has published for it. */
+/** A datastore's copy has no clients, even if an earlier release published an endpoint for it. */
 const readParameter = async (
   session: Session,
   where: { readonly region: Region; readonly name: string },

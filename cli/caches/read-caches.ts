@@ -2,7 +2,10 @@ import { refusalsAmong, refuseBadCredentials } from '../failure.ts';
 import type { Session } from '../session.ts';
 import { type CacheReading, type Caches, readCache, restoresOf } from './read-cache.ts';
 
-/** Reads all caches at once. `failures` say why something was not read. Throws `UsageError` for bad credentials. */
+/**
+ * Reads all caches concurrently. `failures` explains the reads that failed. Throws `UsageError` for invalid
+ * credentials.
+ */
 export const readCaches = async (
   session: Session,
   caches: Caches,
@@ -14,7 +17,7 @@ export const readCaches = async (
   return { readings, failures: refusalsIn(session, readings) };
 };
 
-/** Explains the reads that AWS has refused, each cause once. Throws `UsageError` for bad credentials. */
+/** Describes the reads that AWS rejected, listing each cause once. Throws `UsageError` for invalid credentials. */
 export const refusalsIn = (session: Session, readings: readonly CacheReading[]): readonly string[] => {
   const regions = readings.flatMap((reading) => reading.regions);
   refuseBadCredentials(

@@ -10,13 +10,13 @@ import { askInTime } from '../aws/reach-aws.ts';
 import type { Session } from '../session.ts';
 import { readParameters } from './read-cache.ts';
 
-/** The backups of a cache that one Region stores. */
+/** The backups of a cache that are stored in one Region. */
 export interface Stored {
   readonly region: Region;
   readonly found: CallResult<readonly FoundBackup[]>;
 }
 
-/** Reads the backups in both Regions, with the doubts that a restore would have. Never rejects. */
+/** Lists the backups in both Regions, and marks the same ones as suspect that a restore would. Never rejects. */
 export const readStored = async (
   session: Session,
   [name, cache]: readonly [string, BackedUpCache],
@@ -32,7 +32,7 @@ export const readStored = async (
   }));
 };
 
-/** Reads the buckets of one Region. Never rejects. */
+/** Lists the backups in one Region's buckets. Never rejects. */
 export const readStoredIn = async (
   session: Session,
   { region, name }: { readonly region: Region; readonly name: string },

@@ -5,7 +5,7 @@ import { terminal } from '../terminal.ts';
 import { backupList, backupListLines, expiryLinesOf } from './backup-list.ts';
 import { readStored } from './read-stored.ts';
 
-/** Lists the backups of one cache, or of all. Returns the exit status. */
+/** Lists the backups of one cache or of all caches. Returns the exit status. */
 export const showBackups = async (connection: Connection, typed: string | undefined): Promise<number> => {
   const session = await openSession(connection);
   const all = Object.entries(session.config.backups ?? {});
@@ -23,7 +23,7 @@ export const showBackups = async (connection: Connection, typed: string | undefi
   const failures = results.flatMap(([region, found]) =>
     found.outcome === 'answered'
       ? []
-      : `The backups in ${region} were not read: ${explain(found.detail, session.place(region))}`,
+      : `The backups in ${region} could not be read: ${explain(found.detail, session.place(region))}`,
   );
   for (const text of new Set(failures)) terminal.say({ text, style: 'warn' });
   return failures.length > 0 ? 1 : 0;

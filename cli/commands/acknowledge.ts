@@ -1,15 +1,15 @@
 import { command, dryRunOption, reasonOption } from '../options.ts';
 
 export const acknowledge = command('acknowledge', {
-  summary: 'confirm the last failover, and end its cooldown',
+  summary: 'acknowledge the last failover and end its cooldown',
   about:
-    'After a failover, no Region promotes itself until the cooldown of the policy is over. This command ends the cooldown early, in every Region. It works while a Region is lost. It counts only for the last failover, and outlasts a switchover.',
+    'After a failover, no Region promotes itself automatically until the cooldown in the policy expires. This command ends the cooldown early in every Region, and works even while a Region is down. The acknowledgement applies only to the last failover and remains valid after a switchover.',
   task: 'runbook.md#acknowledge-a-promotion',
   examples: ['gdf acknowledge sessions'],
 })
   .argument('<datastore>')
   .addOption(reasonOption())
-  .option('--by <name>', 'your name (default: your login)')
+  .option('--by <name>', 'your name (default: your user name)')
   .addOption(dryRunOption())
   .action(async (name, { by, reason, ...options }) => {
     const { acknowledgePromotion } = await import('../operator/acknowledge-promotion.ts');

@@ -3,28 +3,28 @@ import { dialogueHere } from '../runs/dialogue.ts';
 import { UsageError } from '../usage-error.ts';
 
 export const approve = command('approve', {
-  summary: 'approve or decline the request in a page',
+  summary: 'approve or decline a pending approval request',
   about:
-    'Shows whether clients can write now, then the request with its age and its evidence. After you type the name of the datastore, it sends your answer and follows the run. With --yes or --json, or into a pipe, it does not follow. An approval counts once, for exactly what is shown. If you started the run, somebody else must approve it.\n\nWith --all it shows one table of all open requests, and answers those after you type `all`. It then leaves open a separation, a datastore for which several Regions ask, your own runs, and a datastore whose primary takes writes, unless its run overrides DataStillArriving.',
-  failsIf: 'no run asks, or if a request stays open. It does not depend on how the run ends',
+    'Shows whether clients can write, followed by the approval request with its age and evidence. After you type the datastore name to confirm, gdf sends your decision and follows the run. It does not follow the run if you use --yes or --json, or if the output is piped. An approval is valid once, and only for the request shown. If you started the run, someone else must approve it.\n\nWith --all, gdf lists all pending requests and responds to them after you type `all`. It skips separations, datastores with requests from several Regions, and runs that you started. It also skips a datastore whose primary accepts writes, unless the run overrides DataStillArriving.',
+  failsIf: 'there is no approval request, or if a request remains pending. The outcome of the run does not affect it',
   task: 'operations.md#approve-a-request',
   examples: [
     'gdf approve sessions',
-    "gdf approve sessions --decline --reason 'us-east-1 is coming back'",
+    "gdf approve sessions --decline --reason 'us-east-1 is recovering'",
     'gdf approve --all',
   ],
 })
   .argument('[datastore]', 'optional if there is only one')
-  .option('--all', 'answer the requests of all datastores')
-  .option('--decline', 'say no')
+  .option('--all', 'respond to the requests for all datastores')
+  .option('--decline', 'decline the request')
   .addOption(reasonOption())
-  .option('--by <name>', 'your name (default: your login)')
-  .option('--region <region>', 'the Region that asks, if several do')
+  .option('--by <name>', 'your name (default: your user name)')
+  .option('--region <region>', 'the requesting Region, if there are several')
   .addOption(dryRunOption())
   .addOption(yesOption())
   .action(async (name, { by, all, ...options }) => {
     if (all && name !== undefined)
-      throw new UsageError(`--all answers for all datastores: leave out ${name}, or --all`);
+      throw new UsageError(`--all applies to all datastores: omit either ${name} or --all`);
     const { personNamed } = await import('../operator/person.ts');
     const { openSession } = await import('../session.ts');
     const answer = { ...options, by: await personNamed(by) };

@@ -1,15 +1,16 @@
 import { command, dryRunOption } from '../options.ts';
 
 export const backup = command('backup', {
-  summary: 'back up a cache now, besides its schedule',
-  about: 'For caches under `backups` in the configuration. Starts a backup, and follows it to its end.',
-  failsIf: 'the backup is not complete',
+  summary: 'take an on-demand backup of a cache',
+  about:
+    'Starts a backup of a cache that is listed under `backups` in the configuration, and shows its progress until it finishes.',
+  failsIf: 'the backup does not complete',
   task: 'backups.md#back-up-now',
   examples: ['gdf backup catalog', 'gdf backup catalog --region us-east-1 --accept'],
 })
   .argument('[cache]', 'optional if there is only one')
-  .option('--region <region>', 'the Region that makes the backup (default: the one that clients use)')
-  .option('--accept', 'confirm that the cache holds the right data, although it is much smaller than before')
+  .option('--region <region>', 'the Region that takes the backup (default: the Region that clients use)')
+  .option('--accept', 'confirm that the cache contents are correct, even though the cache is much smaller than before')
   .addOption(dryRunOption())
   .action(async (name, options) => {
     const { backUpCache } = await import('../runs/back-up-cache.ts');

@@ -1,9 +1,9 @@
 import { command } from '../options.ts';
 
 export const backups = command('backups', {
-  summary: 'list the backups of caches',
+  summary: 'list cache backups',
   about:
-    'Lists the backups in both Regions, newest first: the time of their data, their keys and size, and where they are complete. It says why a backup is in doubt, and marks the one that a restore would take.',
+    'Lists the backups in both Regions, most recent first, with their snapshot time, key count, size, and the Regions that have a complete copy. The list explains why a backup is suspect and marks the backup that a restore would use.',
   failsIf: 'a Region could not be read',
   task: 'backups.md#see-the-backups',
   examples: ['gdf backups', 'gdf backups catalog --json'],

@@ -1,7 +1,7 @@
 import { passing } from '../options.ts';
 
 export const drill = passing('drill', {
-  summary: 'lose a simulated Region, and watch the failover',
+  summary: 'simulate a Region outage and watch the failover',
   examples: [
     'gdf drill --seed 1',
     'gdf drill --switchover',

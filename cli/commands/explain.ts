@@ -1,9 +1,9 @@
 import { command } from '../options.ts';
 
 export const explain = command('explain', {
-  summary: 'show what the runbook says of a name in a page',
+  summary: 'show the runbook entry for a term in a page',
   about:
-    "Prints the runbook's section for a problem, a guard, an error, an alarm, the first words of a subject, or a link. It also knows the runbook's headings and the words of the glossary. Case and punctuation do not count. Without a name, it lists the names.\n\nIt needs no network, no credentials and no configuration. It reads the runbook that came with gdf, not your copy. Commands are printed as they stand there, so that you can paste them. With --json it prints a list, each with `name`, `kind`, `title`, `link` and, if you give a name, `text`.",
+    'Prints the runbook section for a problem, guard, error, alarm, subject prefix or link. You can also look up runbook headings and glossary terms. Case and punctuation are ignored. If you omit the name, gdf lists all names.\n\nThe command works offline, without credentials or a configuration. It reads the runbook that ships with gdf, not your copy. Commands are printed verbatim so that you can paste them. With --json, it prints a list of entries with `name`, `kind`, `title`, `link` and, if you specify a name, `text`.',
   examples: [
     'gdf explain TooFewConfirmations',
     'gdf explain break glass',
@@ -12,5 +12,5 @@ export const explain = command('explain', {
     'gdf explain docs/runbook.md#a-request-for-approval',
   ],
 })
-  .argument('[name...]', 'as it stands in the page')
+  .argument('[name...]', 'the term as it appears in the page')
   .action(async (words, options) => (await import('../explain/explain.ts')).explain(words.join(' ').trim(), options));

@@ -1,9 +1,9 @@
 import { command, dryRunOption, reasonOption, yesOption } from '../options.ts';
 
 export const failover = command('failover', {
-  summary: 'promote another Region because the primary is lost',
+  summary: 'promote another Region when the primary is down',
   about:
-    'Shows a dry run first. After you type the name of the datastore, it starts the run and follows it. The newest writes may be lost. If a guard stops the run, nothing changes, and gdf prints the command that overrides the guard.\n\nTo move a healthy primary, use gdf switchover.',
+    'Shows a dry run first. After you type the datastore name to confirm, gdf starts the run and shows its progress. Recent writes may be lost. If a guard blocks the run, nothing changes and gdf prints the command that overrides the guard.\n\nTo move a healthy primary, use gdf switchover.',
   task: 'operations.md#fail-over-by-hand',
   examples: [
     'gdf failover sessions --dry-run',
@@ -12,9 +12,9 @@ export const failover = command('failover', {
   ],
 })
   .argument('[datastore]', 'optional if there is only one')
-  .option('--region <region>', 'the Region that takes over (default: the first SECONDARY in `preference` that answers)')
+  .option('--region <region>', 'the Region to promote (default: the first reachable SECONDARY in `preference`)')
   .option('--override <guards>', 'the guards to override, separated by commas', (value) => value.split(','))
-  .option('--expected-primary <region>', 'stop if another Region is the primary')
+  .option('--expected-primary <region>', 'stop unless this Region is the primary')
   .addOption(reasonOption())
   .option('--by <name>', 'your name; required for an override that may lose data')
   .addOption(dryRunOption())

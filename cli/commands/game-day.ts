@@ -1,22 +1,22 @@
 import { command, dryRunOption, reasonOption, wholeNumber, yesOption } from '../options.ts';
 
 export const gameDay = command('game-day', {
-  summary: 'rehearse a failover while nothing is broken',
+  summary: 'rehearse a failover on a healthy datastore',
   about:
-    'Tests the alarms, moves the primary to another Region, and moves it back. Then it compares the result with the criteria in the configuration. Writes pause twice, while ElastiCache promotes.\n\nWith --outage, writes pause in both Regions until a real failover has moved the primary: the checks, the pages and the approval are the real ones. gdf shows the request for approval, unless you give --yes, and acknowledges the failover.',
+    'Tests the alarms, moves the primary to another Region, moves it back, and then checks the result against the criteria in the configuration. Writes pause twice, once during each promotion.\n\nWith --outage, writes pause in both Regions until a real failover moves the primary, with real health checks, pages and approval. gdf shows the approval request (unless you specify --yes) and acknowledges the failover.',
   failsIf: 'the game day does not pass',
   task: 'operations.md#hold-a-game-day',
   examples: [
     'gdf game-day sessions --dry-run',
-    "gdf game-day sessions --soak 5 --reason 'the rehearsal of May'",
+    "gdf game-day sessions --soak 5 --reason 'May game day'",
     'gdf game-day sessions --outage',
   ],
 })
   .argument('[datastore]', 'optional if there is only one')
-  .option('--outage', 'cause an outage instead of the first switchover; needs gameDays.outageLimit')
+  .option('--outage', 'cause an outage instead of the first switchover; requires gameDays.outageLimit')
   .option('--soak <minutes>', 'how long the primary stays in the other Region', wholeNumber({ least: 0, most: 10_080 }))
   .addOption(reasonOption())
-  .option('--by <name>', 'your name (default with --outage: your login)')
+  .option('--by <name>', 'your name (default with --outage: your user name)')
   .addOption(dryRunOption())
   .addOption(yesOption())
   .action(async (name, { outage, soak, reason, by, ...options }) => {

@@ -1,9 +1,9 @@
 import { command, dryRunOption } from '../options.ts';
 
 export const init = command('init', {
-  summary: 'write failover.config.ts from what is in the account',
+  summary: 'scan the account and generate failover.config.ts',
   about:
-    'Finds the caches in every Region, their networks and their DNS records, and writes a configuration with comments. A Global Datastore gets a failover. A replication group, a lone node or a serverless cache gets backups in a second Region. Without names, it takes every Global Datastore; in an account that has none, it takes every other cache. It searches the ECS services of those Regions for the hosts of the caches, lists them in `ecsServices`, and prints what to change in each task definition. It also prints the rules that a security group lacks. It changes nothing in AWS. It lists what it chose and what it could not read, and ends with a table: what protects each cache or why nothing does, and the monthly cost. If a configuration is deployed already, it names what would lose its protection. With --dry-run it prints the configuration instead. The exit status is 1 if you must complete the file.',
+    'Discovers the caches in every Region, with their networks and DNS records, and writes a commented configuration. Global Datastores are configured for failover. Replication groups, standalone nodes and serverless caches are backed up to a second Region. By default, gdf includes all Global Datastores, or all other caches if the account has no Global Datastore. It searches the ECS services in those Regions for cache endpoints, adds the matching services to `ecsServices`, and prints the changes that each task definition needs. It also prints any missing security group rules. The command does not change anything in AWS. It lists the choices that it made and the resources that it could not read, and ends with a table that shows how each cache is protected (or why it is not) and the monthly cost. If a configuration is already deployed, it lists the caches that would no longer be protected. With --dry-run, it prints the configuration instead of writing it. The exit status is 1 if the file has values that you must fill in.',
   examples: [
     'gdf init',
     'gdf init --backup-region us-west-2',
@@ -12,17 +12,17 @@ export const init = command('init', {
     'gdf init test --deployment trial',
   ],
 })
-  .argument('[names...]', 'the Global Datastores and caches to take, by name or id')
-  .option('--all', 'take every Global Datastore and every other cache that no other deployment protects')
+  .argument('[names...]', 'the Global Datastores and caches to include, by name or ID')
+  .option('--all', 'include all Global Datastores and other caches that are not protected by another deployment')
   .option(
     '--backup-region <regions>',
-    'the second Region for backups; of several with commas, each cache gets the first that is not its own (default: ask, or write FILL IN)',
+    'the Regions to copy backups to, separated by commas; each cache uses the first Region other than its own (default: prompt, or write FILL IN)',
   )
   .option(
     '--to <file>',
     'the file to write; it must not exist (default: failover.config.ts, or failover.<deployment>.config.ts)',
   )
-  .option('--region <region>', 'any Region of the partition to search', 'us-east-1')
+  .option('--region <region>', 'any Region in the partition to search', 'us-east-1')
   .addOption(dryRunOption())
   .action(async (names, options) => {
     const { writeConfig } = await import('../init/write-config.ts');

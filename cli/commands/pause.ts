@@ -1,22 +1,19 @@
 import { command, dryRunOption, reasonOption } from '../options.ts';
 
 export const pause = command('pause', {
-  summary: 'stop automatic changes of a datastore',
+  summary: 'pause automation for a datastore',
   about:
-    'Sets the switch of a datastore to off in every member Region. During the pause, no automatic run moves clients, no switchover begins, and an outage is paged every hour. A failover that you start still works. A Region has one switch, so gdf names the switch that it replaces. It refuses --until if that switch would restrict automation for longer.',
+    'Turns off the automation switch for a datastore in every member Region. While automation is paused, automatic runs do not move clients, switchovers do not start, and an outage pages you every hour. You can still start a failover manually. Each Region has only one switch, so gdf shows the setting that it replaces. It rejects --until if the existing setting would restrict automation for longer.',
   task: 'operations.md#pause-automation',
-  examples: [
-    "gdf pause sessions --until 2h --reason 'maintenance of us-east-1'",
-    'gdf pause sessions --region us-west-2',
-  ],
+  examples: ["gdf pause sessions --until 2h --reason 'us-east-1 maintenance'", 'gdf pause sessions --region us-west-2'],
 })
   .argument('<datastore>')
   .option(
     '--until <time>',
-    'when the pause ends: 30m, 1h30m, 2d, 2026-12-31 (00:00 UTC) or 2026-12-31T17:00Z (default: at gdf resume)',
+    'when the pause ends: 30m, 1h30m, 2d, 2026-12-31 (00:00 UTC) or 2026-12-31T17:00Z (default: when you run gdf resume)',
   )
   .addOption(reasonOption())
-  .option('--by <name>', 'your name (default: your login)')
+  .option('--by <name>', 'your name (default: your user name)')
   .option('--region <region>', 'pause only this Region')
   .addOption(dryRunOption())
   .action(async (name, { until, reason, by, ...options }) => {

@@ -3,15 +3,12 @@ import { command } from '../options.ts';
 export const plan = command('plan', {
   summary: 'show what a failover would do now',
   about:
-    'Starts a dry run, which changes nothing. Shows each call that a real run would make, and what the call would change.',
-  failsIf: 'a real run would stop',
+    'Performs a dry run, which does not change anything. Shows each API call that a real run would make and its effect.',
+  failsIf: 'a real run would be blocked',
   examples: ['gdf plan sessions', 'gdf plan sessions --switchover', 'gdf plan sessions --region us-west-2 --json'],
 })
   .argument('[datastore]', 'optional if there is only one')
-  .option(
-    '--region <region>',
-    'the Region that would take over (default: the first SECONDARY in `preference` that answers)',
-  )
+  .option('--region <region>', 'the Region to promote (default: the first reachable SECONDARY in `preference`)')
   .option('--switchover', 'plan a switchover instead')
   .action(async (name, { switchover, ...options }) => {
     const { movePrimary } = await import('../runs/move-primary.ts');

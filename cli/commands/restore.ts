@@ -4,7 +4,7 @@ import { command, dryRunOption, reasonOption, yesOption } from '../options.ts';
 export const restore = command('restore', {
   summary: 'restore caches from backups, move them, or test a restore',
   about:
-    'For caches under `backups` in the configuration. Shows a dry run first, with the backup, its age, and what is missing. After you type the name of the cache, it restores the cache and moves its clients. What was written after the backup is lost.\n\nWith --empty it creates a cluster with the same settings and no keys, for a queue whose finished jobs must not run again, or for sessions that were revoked.\n\nWith --fresh it moves a cache that still has its data: it makes a backup, restores that beside the cache or in the other Region, and moves the clients. Stop your writers first, or what they write after the snapshot is lost.\n\nWith --existing it restores nothing, and shows how many keys each cluster holds before it moves the clients. With --test it restores into a cluster that is deleted afterwards, moves no clients, and asks nothing.\n\nWith several names or --all, it shows one table, asks once, and works on the caches side by side. A cache with a problem is skipped, and the exit status is 1. After Ctrl-C, it prints how to continue.',
+    'Restores caches that are listed under `backups` in the configuration. A dry run first shows the backup, its age, and anything that is missing. After you type the cache name to confirm, gdf restores the cache and moves its clients. All writes since the backup are lost.\n\nWith --empty, gdf creates an empty cluster with the same settings. Use this option if old data must not come back, such as completed jobs in a queue or revoked sessions.\n\nWith --fresh, gdf migrates a cache that still has its data. It takes a backup, restores it in the same Region or the other Region, and moves the clients. Stop all writers first, because writes after the snapshot are lost.\n\nWith --existing, gdf moves the clients to an existing cluster without restoring a backup, after showing the number of keys in each cluster. With --test, it restores to a temporary cluster, without moving clients or prompting.\n\nWith several names or --all, gdf shows one table, prompts once, and processes the caches in parallel. If a cache has a problem, it is skipped and the exit status is 1. If you press Ctrl-C, gdf prints how to resume.',
   task: 'backups.md#restore-a-cache',
   examples: [
     'gdf restore --all',
@@ -20,15 +20,15 @@ export const restore = command('restore', {
   ],
 })
   .argument('[caches...]', 'optional if there is only one')
-  .option('--all', 'every cache with a noted outage; with --fresh or --test, healthy ones')
+  .option('--all', 'all caches with a detected outage; with --fresh or --test, all healthy caches')
   .option(
     '--region <region>',
-    'where it runs (default: with a spare, the Region of the clients if it answers; else the one that they do not use; for --test, and without a spare for --fresh and --existing, the one that is not home)',
+    'the target Region (default: the Region that clients use, if it has a spare and is reachable, and otherwise the other Region; for --test, and for --fresh or --existing without a spare, the recovery Region)',
   )
-  .option('--cluster-id <id>', 'with a spare: the cluster to create, or with --existing the one that gets the clients')
+  .option('--cluster-id <id>', 'with a spare: the ID of the cluster to create, or with --existing, to move clients to')
   .option('--backup <name>', 'the backup to restore (default: the one that gdf backups marks)')
   .addOption(
-    new Option('--empty', 'load no backup: clients get a cluster without keys').conflicts([
+    new Option('--empty', 'create an empty cluster instead of restoring a backup').conflicts([
       'backup',
       'fresh',
       'existing',
@@ -36,7 +36,7 @@ export const restore = command('restore', {
     ]),
   )
   .addOption(
-    new Option('--fresh', 'move on purpose: make a backup now, restore it, and move the clients').conflicts([
+    new Option('--fresh', 'planned migration: take a backup, restore it, and move the clients').conflicts([
       'backup',
       'clusterId',
       'existing',
@@ -45,11 +45,11 @@ export const restore = command('restore', {
       'test',
     ]),
   )
-  .option('--node-type <type>', 'another node type, such as cache.r7g.xlarge')
-  .option('--keep-clients', 'only create the cluster, and leave the clients where they are')
-  .option('--existing', 'move clients to the cluster that is there already, also back home')
-  .option('--accept', 'with --existing: although that cluster may hold little, old or damaged data')
-  .option('--test', 'restore into a throw-away cluster, check it, and measure the time; AWS bills its nodes')
+  .option('--node-type <type>', 'use a different node type, such as cache.r7g.xlarge')
+  .option('--keep-clients', 'create the cluster without moving the clients')
+  .option('--existing', 'move clients to an existing cluster, for example to fail back')
+  .option('--accept', 'with --existing: proceed even if the data in that cluster may be incomplete, stale or corrupt')
+  .option('--test', 'restore to a temporary cluster, verify it, and measure the duration; AWS charges for its nodes')
   .addOption(reasonOption())
   .option('--by <name>', 'your name')
   .addOption(dryRunOption())

@@ -1,9 +1,9 @@
 import { command, dryRunOption } from '../options.ts';
 
 export const resume = command('resume', {
-  summary: 'end a pause of automation',
+  summary: 'resume automation for a datastore',
   about:
-    'Deletes the switch of a datastore in every member Region, whoever set it. Shows each switch that it deleted, and the automation that is in force now.',
+    'Deletes the automation switch for a datastore in every member Region, regardless of who set it. Shows each deleted setting and the automation mode that is now in effect.',
   task: 'operations.md#pause-automation',
   examples: ['gdf resume sessions'],
 })

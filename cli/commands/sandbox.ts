@@ -3,7 +3,7 @@ import { passing } from '../options.ts';
 export const sandbox = passing('sandbox', {
   summary: 'run simulated Regions on this machine',
   about:
-    'Starts a sandbox, or controls the one that is running. The sandbox plays the configuration in this folder, or else a demo. Add --sandbox to any other command to use the sandbox and its configuration. It needs valkey-server or redis-server, and for a configuration of yours aws-cdk-lib.',
+    'Starts a sandbox or controls a running one. The sandbox simulates the configuration in this folder, or a demo if there is none. Add --sandbox to any other command to use the sandbox and its configuration. The sandbox requires valkey-server or redis-server. To simulate your own configuration, it also requires aws-cdk-lib.',
   examples: [
     'gdf sandbox up',
     "gdf sandbox up --run 'node app.js'",

@@ -1,17 +1,20 @@
 import { command, dryRunOption, reasonOption, yesOption } from '../options.ts';
 
 export const switchover = command('switchover', {
-  summary: 'move a healthy primary without losing a write',
+  summary: 'move a healthy primary without losing writes',
   about:
-    'Shows a dry run first, with the time that clients would wait. After you type the name of the datastore, it starts the run and follows it. If any guard objects, the run stops and nothing changes.',
+    'Shows a dry run first, including how long writes would pause. After you type the datastore name to confirm, gdf starts the run and shows its progress. If a guard blocks the run, nothing changes.',
   task: 'operations.md#move-the-primary-on-purpose',
-  examples: ['gdf switchover sessions', "gdf switchover sessions --region us-east-1 --reason 'home after a failover'"],
+  examples: [
+    'gdf switchover sessions',
+    "gdf switchover sessions --region us-east-1 --reason 'failback after the outage'",
+  ],
 })
   .argument('[datastore]', 'optional if there is only one')
-  .option('--region <region>', 'the Region that takes over (default: the first SECONDARY in `preference` that answers)')
-  .option('--no-fence', 'do not pause writes; the newest writes may be lost')
-  .option('--allow-stale-dns', 'go on although the clients of DNS could not follow')
-  .option('--wait', 'if the Global Datastore is still changing, wait up to 30 minutes before the real run')
+  .option('--region <region>', 'the Region to promote (default: the first reachable SECONDARY in `preference`)')
+  .option('--no-fence', 'do not pause writes; recent writes may be lost')
+  .option('--allow-stale-dns', 'proceed even if DNS clients would not reach the new primary')
+  .option('--wait', 'if the Global Datastore is still being modified, wait up to 30 minutes before the real run')
   .addOption(reasonOption())
   .option('--by <name>', 'your name')
   .addOption(dryRunOption())

@@ -1,16 +1,16 @@
 import { command, dryRunOption, yesOption } from '../options.ts';
 
 export const trial = command('trial', {
-  summary: 'find out on a test datastore how AWS behaves',
+  summary: 'verify AWS behaviour against a test datastore',
   about:
-    'Runs gdf ready, a dry run, a game day, and a game day with an outage. That takes about 20 minutes, and writes pause four times. It needs gameDays.outageLimit, and is meant for a test datastore. With --yes, gdf also approves the failover.\n\nIt ends with a table of what AWS does not document, what your account answered, and what the sandbox assumes. The file with these answers has no account, name or host, and nothing is sent anywhere.',
-  failsIf: 'a game day does not pass, or is not played',
+    'Runs gdf ready, a dry run, a game day, and a game day with an outage. The trial takes about 20 minutes and pauses writes four times. It requires gameDays.outageLimit and is intended for a test datastore. With --yes, gdf also approves the failover.\n\nThe trial ends with a table of undocumented AWS behaviour that compares the results in your account with the assumptions in the sandbox. The results file does not contain account IDs, names or hosts, and nothing is uploaded.',
+  failsIf: 'a game day does not pass or does not run',
   task: 'trial.md',
   examples: ['gdf trial test --dry-run', 'gdf trial test --by ada'],
 })
   .argument('<datastore>')
   .option('--to <file>', 'the file to write', 'trial.json')
-  .option('--by <name>', 'your name (default: your login)')
+  .option('--by <name>', 'your name (default: your user name)')
   .addOption(dryRunOption())
   .addOption(yesOption())
   .action(async (name, options) => {

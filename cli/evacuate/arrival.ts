@@ -8,29 +8,32 @@ import { type Clients, clientsOf, ofRecord } from '../status/clients.ts';
 import { readStatus, type Status } from '../status/read-status.ts';
 import { hasLeft, primariesIn } from './datastore-state.ts';
 
-/** Where a datastore is after an evacuation, whoever moved it. */
+/** The location of a datastore's primary after an evacuation, regardless of what moved it. */
 export interface Arrival {
   readonly name: string;
   readonly primaries: readonly Region[];
   readonly hasLeft: boolean;
-  /** Who can write, as `gdf status` says it. */
+  /** Write availability, as reported by `gdf status`. */
   readonly clients: Clients;
-  /** Whether the clients of the parameters can write, whatever DNS does. */
+  /** Whether clients that read the parameter can write, regardless of DNS. */
   readonly byParameter: Clients['state'];
-  /** Set if the DNS record is not known to point to the published primary. */
+  /** Set unless the DNS record is known to point to the published primary. */
   readonly byRecord: Clients['state'] | undefined;
-  /** Set if not all of its ECS services follow yet. The evacuation does not wait for them. */
+  /** Set if some of its ECS services have not picked up the new endpoint yet. The evacuation does not wait for them. */
   readonly isRestarting?: true;
 }
 
-/** Route 53 answers five calls a second, for the whole account. */
+/** Route 53 allows five calls per second for the whole account. */
 const msPerRead = 300;
 
-/** Whether clients can write is known from the checks of `Probe`, which may be two minutes apart. */
+/** Write availability comes from the `Probe` checks, which can be two minutes apart. */
 const arrivesWithinMs = 130_000;
 const againMs = 5000;
 
-/** Reads where the datastores are. One that has just moved is read again until a check shows that its clients can write. */
+/**
+ * Reads the location of each datastore. A datastore that has just moved is polled until a check shows that its clients
+ * can write.
+ */
 export const readArrivals = async (
   session: Session,
   {
@@ -53,7 +56,7 @@ export const readArrivals = async (
   return names.flatMap((name) => arrivals.get(name) ?? []);
 };
 
-/** A record that Route 53 did not change is not waited for: that may take hours. */
+/** Does not wait for a DNS record that Route 53 failed to update, which could take hours. */
 const isSettling = (arrival: Arrival | undefined, from: Region): boolean =>
   arrival?.primaries.some((primary) => primary !== from) === true &&
   !(arrival.hasLeft && arrival.byParameter === 'served');
@@ -72,6 +75,6 @@ const arrivalOf = (status: Status, from: Region): Arrival => {
   };
 };
 
-/** Whether the primary has left, and all its clients are known to be served. Pure. */
+/** Whether the primary has left the Region and all of its clients are known to be able to write. Pure. */
 export const hasArrived = ({ hasLeft, primaries, clients }: Arrival): boolean =>
   hasLeft && primaries.length === 1 && clients.state === 'served';

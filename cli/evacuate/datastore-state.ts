@@ -4,33 +4,39 @@ import type { Subject } from '../../functions/state/observation.ts';
 import { primaryIn } from '../../functions/state/roles.ts';
 import type { Order } from './order.ts';
 
-/** A run that holds the claim of a datastore, and has not ended. */
+/** A run in progress that holds a datastore's lock. */
 export interface OpenRun {
   readonly region: Region;
   readonly execution: string;
-  /** `waits`: for evidence. `asks`: people. */
+  /** `waits` means waiting for evidence, and `asks` means waiting for approval. */
   readonly state: 'works' | 'waits' | 'asks';
-  /** The Region from which it moves the primary, once it has called ElastiCache. */
+  /** The Region that the run is moving the primary out of. Set after the run has called ElastiCache. */
   readonly movesFrom?: Region | undefined;
 }
 
-/** Where a datastore is, and who works on it. */
+/** The location of a datastore's primary and the runs in progress for it. */
 export interface DatastoreState extends Omit<Subject, 'here'> {
-  /** The Global Datastore as each Region that was asked sees it. */
+  /** The Global Datastore as reported by each Region that was queried. */
   readonly groups: ReadonlyMap<Region, CallResult<GroupView>>;
   readonly runs: readonly OpenRun[];
 }
 
-/** The Regions that any answer names as the primary: one, unless none answers or they disagree. Pure. */
+/**
+ * Lists the Regions that any response reports as the primary. There is exactly one, unless no Region responds or the
+ * responses disagree. Pure.
+ */
 export const primariesIn = (groups: Iterable<CallResult<GroupView>>): readonly Region[] => [
   ...new Set([...groups].flatMap((group) => primaryIn(group) ?? [])),
 ];
 
-/** Whether the primary is known to be in another Region than `from`. Pure. */
+/** Whether the primary is known to be in a Region other than `from`. Pure. */
 export const hasLeft = (from: Region, primaries: readonly Region[]): boolean =>
   primaries.length > 0 && !primaries.includes(from);
 
-/** The named datastores in their order. Otherwise all that may be in `from`, are on their way out, or are `returning`. Pure. */
+/**
+ * Selects the specified datastores, in the given order. By default, selects all datastores that may be in `from`, are
+ * moving out of it, or are `returning`. Pure.
+ */
 export const chosenOf = (
   states: readonly DatastoreState[],
   { from, names }: Order,
@@ -46,8 +52,8 @@ export const chosenOf = (
       );
 
 /**
- * The run that a new one in `to` must not disturb. A manual run would take the claim from one that waits or asks. That
- * is right only if it overrides what the other one waits for. Pure.
+ * Finds a run that a new run in `to` must not preempt. A manual run would take the lock from a run that is waiting for
+ * evidence or approval, which is appropriate only if it overrides the guard that the other run is waiting on. Pure.
  */
 export const runInTheWay = (
   runs: readonly OpenRun[],
@@ -57,7 +63,7 @@ export const runInTheWay = (
   runs.find(({ state }) => state === 'asks') ??
   runs.find(({ region }) => region === to && override === undefined);
 
-/** The datastores that stay where they are, and whose only standby is in `from`. Pure. */
+/** Lists the datastores that are not moving and whose only standby is in `from`. Pure. */
 export const losingTheirStandby = (states: readonly DatastoreState[], from: Region): readonly string[] =>
   states
     .filter(({ groups }) => hasLeft(from, primariesIn(groups.values())))

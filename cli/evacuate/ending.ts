@@ -8,19 +8,22 @@ import type { EndedRun } from '../runs/follow-run.ts';
 import { failureOf } from '../runs/run-to-end.ts';
 import type { Order } from './order.ts';
 
-/** What the evacuation did with one datastore. */
+/** The result of the evacuation for one datastore. */
 export type Ending =
   | {
       readonly kind: 'ended';
       readonly execution: string;
       readonly outcome: Outcome;
-      /** The run left only the DNS record unchanged. Clients follow without it, or people have allowed that they stay. */
+      /**
+       * The only thing that the run did not update is the DNS record, and either clients do not depend on it or the
+       * operator allowed stale DNS.
+       */
       readonly isRecordExcused?: true;
     }
   | { readonly kind: 'failed'; readonly execution?: string; readonly failure: string }
-  /** gdf does not know whether the run began, or how it ended. */
+  /** gdf does not know whether the run started or how it ended. */
   | { readonly kind: 'unknown'; readonly failure: string }
-  /** Another run was faster, or it asks people. */
+  /** Another run started first or is waiting for approval. */
   | { readonly kind: 'skipped'; readonly isAsking: boolean };
 
 interface Context {
@@ -47,11 +50,12 @@ const isRecordExcused = (run: EndedRun, { config, order }: Context): boolean => 
   const state = knownParts(RunState, run.state);
   if (state?.verification?.differenceCodes?.join() !== 'RecordNotChanged' || order.failover) return false;
   const { record, takeover } = dnsClientsAfter(state, theDatastore(config, state.run.datastore)[1]) ?? {};
-  // The refuge deletes its flag once it is not the primary any more. Then the name follows the record.
+  // The takeover Region deletes its flag when it is no longer the primary. The takeover name then resolves through the
+  // DNS record.
   return order.allowStaleDns || !isStranded(takeover && takeover.state !== 'flagged' ? takeover : record);
 };
 
-/** Whether a switchover proved that the next ones are safe to start. Pure. */
+/** Whether a switchover went well enough that it is safe to start the next ones. Pure. */
 export const isFlawless = (ending: Ending): boolean =>
   ending.kind === 'ended' &&
   ending.outcome.outcome === 'lossless' &&

@@ -17,8 +17,8 @@ import { objects, type Plan, rehearse } from './rehearse.ts';
 import { progressPieces, type Result, resultLines } from './result-lines.ts';
 
 /**
- * Moves primaries out of a Region by ordinary runs, after one table of dry runs and one confirmation. Nothing is rolled
- * back, and nothing is stored: the same order continues where another one ended. Returns the exit status.
+ * Moves primaries out of a Region with regular runs, after showing the dry runs and prompting once. Nothing is rolled
+ * back and no state is stored, so repeating the request resumes an earlier evacuation. Returns the exit status.
  */
 export const evacuate = async (session: Session, order: Order, dialogue: Dialogue): Promise<number> => {
   const { flags, output } = session;
@@ -45,11 +45,11 @@ export const evacuate = async (session: Session, order: Order, dialogue: Dialogu
   const result = await carryOut(session, { order, plans }, dialogue);
   if (output === 'json') dialogue.printData(evacuationData({ order, plans, left, result }));
   else dialogue.print('', ...resultLines(result, order, flags));
-  // A failover does not wait for a game day, and a schedule may have started one meanwhile.
+  // A failover does not wait for a game day, and a scheduled game day may have started in the meantime.
   const returning = returningTo(order.from, await readGameDays(session, order));
   if (returning.length > 0)
     dialogue.say({
-      text: `But a game day may move ${returning.join(', ')} to ${order.from}. Run this command again.`,
+      text: `However, a game day may move ${returning.join(', ')} to ${order.from}. Run this command again.`,
       style: 'bad',
     });
   return result.arrivals.every(hasArrived) && returning.length === 0 ? 0 : 1;
@@ -69,7 +69,8 @@ const planAll = async (session: Session, order: Order, { say }: Dialogue) => {
   );
   const returning = returningTo(from, gameDays);
   const chosen = chosenOf(states, order, returning);
-  if (chosen.length > 0) say(`Dry runs of ${order.failover ? 'failovers' : 'switchovers'}, which change nothing:`);
+  if (chosen.length > 0)
+    say(`Performing ${order.failover ? 'failover' : 'switchover'} dry runs, which do not change anything:`);
   const plans = await atMost(atOnce, chosen, (current) =>
     rehearse(session, order, { ...current, isReturning: returning.includes(current.name) }),
   );
@@ -89,7 +90,9 @@ const verdictOfPlans = (plans: readonly Plan[], { from, dryRun, failover }: Orde
 
 const changeOf = ({ from, failover }: Order, count: number): string => {
   const what = `${count} ${count === 1 ? 'primary' : 'primaries'} will leave ${from}.`;
-  return failover ? `${what} The newest writes may be lost.` : `${what} Writes to a datastore wait while it moves.`;
+  return failover
+    ? `${what} Recent writes may be lost.`
+    : `${what} Writes to each datastore will pause while it moves.`;
 };
 
 const carryOut = (
@@ -101,7 +104,7 @@ const carryOut = (
   const width = Math.max(...names.map(({ length }) => length));
   const onProgress = (progress: Progress): void =>
     say([progress.name.padEnd(width), ...progressPieces(progress, order, session.flags)]);
-  const warning = `No more runs start. Those at work go on, and the same command continues. To see them: ${gdf} status${session.flags}`;
+  const warning = `No more runs will start, but runs in progress will continue. Run the same command again to resume. To view the runs: ${gdf} status${session.flags}`;
   return interruptible(warning, async () => {
     const endings: ReadonlyMap<string, Ending> = await moveAll({ session, order, onProgress }, plans);
     const wanted = { from: order.from, names, moved: [...endings.keys()] };
@@ -114,11 +117,11 @@ interface Evacuation {
   readonly order: Order;
   readonly plans: readonly Plan[];
   readonly left: LeftBehind;
-  /** Absent if it ended with the dry runs. */
+  /** Absent if the evacuation stopped after the dry runs. */
   readonly result?: Result;
 }
 
-/** An evacuation for programs. Pure. */
+/** Builds the JSON output of an evacuation. Pure. */
 const evacuationData = ({ order, plans, left, result }: Evacuation) => ({
   from: order.from,
   mode: order.failover ? 'failover' : 'switchover',

@@ -7,7 +7,7 @@ import type { Session } from '../session.ts';
 import { gameDayLine, type RunningGameDay, readGameDay } from '../under-way/game-day.ts';
 import type { Order } from './order.ts';
 
-/** The game days of a datastore, which move its primary through the Region to leave. */
+/** The game days of a datastore that move its primary through the Region being evacuated. */
 export interface GameDays {
   readonly name: string;
   readonly away: Region;
@@ -15,7 +15,7 @@ export interface GameDays {
   readonly running: CallResult<RunningGameDay | undefined>;
 }
 
-/** Reads the game days that could undo an evacuation. A lost Region is not asked for its own. Never rejects. */
+/** Reads the game days that could undo an evacuation. Does not query a Region that is down. Never rejects. */
 export const readGameDays = (session: Session, { from, names, failover }: Order): Promise<readonly GameDays[]> =>
   Promise.all(
     Object.entries(session.config.datastores).flatMap(([name, datastore]) => {
@@ -27,19 +27,20 @@ export const readGameDays = (session: Session, { from, names, failover }: Order)
     }),
   );
 
-/** The datastores whose running game day has yet to move the primary into `from`. Pure. */
+/** Lists the datastores whose running game day will still move the primary into `from`. Pure. */
 export const returningTo = (from: Region, all: readonly GameDays[]): readonly string[] =>
   all.flatMap(({ name, running }) => (valueIfAnswered(running)?.movesTo.includes(from) ? name : []));
 
-/** What game days mean for an evacuation, and what people can do. */
+/** Describes how game days affect an evacuation and what the operator can do about them. */
 export const gameDayLines = (session: Session, { from }: Order, all: readonly GameDays[]): readonly string[] => {
-  // A game day begins only while the primary is at home, so a schedule cannot undo the evacuation of home.
+  // A game day starts only while the primary is in its home Region, so a schedule cannot undo an evacuation of the home
+  // Region.
   const scheduled = all.flatMap(({ name, away, isScheduled }) => (isScheduled && away === from ? name : []));
   const lines = [
     ...all.flatMap((each) => runningLines(session, from, each)),
     ...(scheduled.length > 0
       ? [
-          `Scheduled game days move these datastores into ${from}: ${scheduled.join(', ')}. To prevent that, remove gameDays.schedule, and deploy.`,
+          `Scheduled game days move these datastores into ${from}: ${scheduled.join(', ')}. To prevent this, remove gameDays.schedule and deploy.`,
         ]
       : []),
   ];
@@ -49,18 +50,20 @@ export const gameDayLines = (session: Session, { from }: Order, all: readonly Ga
 const runningLines = (session: Session, from: Region, { name, away, running }: GameDays): readonly string[] => {
   if (running.outcome !== 'answered')
     return [
-      `${name}: Whether a game day will move the primary to ${from} is not known: ${explain(running.detail, session.place(away))}`,
+      `${name}: Could not determine whether a game day will move the primary to ${from}: ${explain(running.detail, session.place(away))}`,
     ];
   const day = running.value;
   if (!day) return [];
   const fact = `${name}: ${gameDayLine(day, Date.now())}`;
-  if (!day.movesTo.includes(from)) return [`${fact} An earlier move ends it without a pass.`];
-  const wait = `${fact} Run this command again when it has ended.`;
-  // At any other time, a stop could end a pause of writes, or come after the next move has begun.
+  if (!day.movesTo.includes(from))
+    return [`${fact} If you move the primary before it finishes, the game day will not pass.`];
+  const wait = `${fact} Run this command again after it finishes.`;
+  // Outside the soak period, stopping the game day could end a write pause, or take effect after the next switchover
+  // has started.
   if (day.soakEndsAt === undefined) return [wait];
   return [
     wait,
-    `To keep the primary in ${away}, stop the game day before that time. The alarm game-days-aborted then pages:`,
+    `To keep the primary in ${away}, stop the game day before that time. This triggers the game-days-aborted alarm:`,
     `  aws${session.awsFlags} stepfunctions stop-execution --region ${away} --execution-arn ${day.execution}`,
   ];
 };

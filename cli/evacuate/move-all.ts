@@ -14,7 +14,7 @@ import { type Order, requestOf } from './order.ts';
 import { readDatastoreState, readOpenRun } from './read-state.ts';
 import type { Plan } from './rehearse.ts';
 
-/** What happens to a datastore while people watch. */
+/** A progress event for one datastore. */
 export type Progress = { readonly name: string } & (
   | { readonly kind: 'starts' | 'follows' | 'asks'; readonly to: Region }
   | ({ readonly kind: 'steps' } & Told)
@@ -27,10 +27,13 @@ interface Evacuation {
   readonly onProgress: (progress: Progress) => void;
 }
 
-/** Step Functions answers 20 reads of histories a second, for the whole account. Each run that is followed gets this much. */
+/**
+ * Step Functions allows 20 history reads per second for the whole account, so each followed run adds this much to the
+ * polling interval.
+ */
 const msPerRun = 100;
 
-/** Starts the runs that the plans call for, and waits for their ends. Returns what became of each datastore, by name. */
+/** Starts the planned runs and waits for them to finish. Returns the result for each datastore, keyed by name. */
 export const moveAll = async (evacuation: Evacuation, plans: readonly Plan[]): Promise<ReadonlyMap<string, Ending>> => {
   const { session, order, onProgress } = evacuation;
   const atWork = plans.filter((plan) => plan.step === 'skip');
@@ -56,7 +59,7 @@ export const moveAll = async (evacuation: Evacuation, plans: readonly Plan[]): P
 interface Move {
   readonly name: string;
   readonly to: Region;
-  /** The run that was at work already. */
+  /** The run that was already in progress. */
   readonly run?: { readonly execution: string };
   readonly allowStaleDns?: true;
 }
@@ -73,7 +76,10 @@ const switchOver = (evacuation: Evacuation, move: Followed): Promise<Ending> => 
   );
 };
 
-/** An automatic run may be faster at any moment. Then its end is waited for, so that the last table can count it. */
+/**
+ * An automatic run may start first at any time. In that case, this waits for it to finish, so that the final table
+ * includes its result.
+ */
 const failOver = async (evacuation: Evacuation, move: Followed): Promise<Ending> => {
   const { session, onProgress } = evacuation;
   const { name, to, pollMs } = move;
@@ -87,7 +93,7 @@ const failOver = async (evacuation: Evacuation, move: Followed): Promise<Ending>
   return ending ?? { kind: 'skipped', isAsking: other !== undefined };
 };
 
-/** Asks only the Region that takes over: the lost one would cost its timeout. */
+/** Queries only the target Region, because a call to the failed Region would wait for the timeout. */
 const isStillNeeded = async ({ session, order }: Evacuation, { name, to }: Move): Promise<boolean> => {
   const { groups, runs } = await readDatastoreState(session, theDatastore(session.config, name), [to]);
   return !hasLeft(order.from, primariesIn(groups.values())) && !runInTheWay(runs, { ...order, to });
@@ -101,7 +107,7 @@ const start = (evacuation: Evacuation, move: Followed): Promise<Ending> => {
   return ended(evacuation, runToEnd(session, { region: to, request }, { pollMs, onStep: reporting(evacuation, move) }));
 };
 
-/** The table of dry runs has told what these states find. */
+/** The dry-run table has already shown the results of these states. */
 const opening: readonly string[] = ['OpenIncident', 'AssessHealth'];
 
 const reporting = ({ session, onProgress }: Evacuation, { name, to }: Move): ((step: Step) => void) => {
@@ -116,7 +122,7 @@ const reporting = ({ session, onProgress }: Evacuation, { name, to }: Move): ((s
     step.kind === 'entered' && asksPeople(step.state) ? onProgress({ name, kind: 'asks', to }) : tell(step);
 };
 
-/** One run that cannot be started or followed must not keep gdf from following the others. */
+/** If one run cannot be started or followed, gdf must still follow the others. */
 const ended = ({ session: { config }, order }: Evacuation, run: Promise<EndedRun>): Promise<Ending> =>
   run.then(
     (each) => endingOf(each, { config, order }),
@@ -126,18 +132,21 @@ const ended = ({ session: { config }, order }: Evacuation, run: Promise<EndedRun
     },
   );
 
-/** How many datastores move at once. AWS does not say how many promotions ElastiCache takes at a time. */
+/**
+ * The number of datastores that move concurrently. AWS does not document how many concurrent promotions ElastiCache
+ * accepts.
+ */
 export const atOnce = 5;
 
-/** The switchovers of an evacuation. `atWork` were started earlier, by an evacuation that was interrupted. */
+/** The switchovers in an evacuation. Those in `atWork` were started by an earlier evacuation that was interrupted. */
 interface Switchovers<Move> {
   readonly atWork: readonly Move[];
   readonly waiting: readonly Move[];
 }
 
 /**
- * Lets the switchovers that are at work end. Then the first one moves alone, and the others five at a time. After one
- * that is not flawless no more start: what went wrong may go wrong for all.
+ * Waits for the switchovers in progress, runs the first pending switchover alone, and then runs the rest five at a
+ * time. Stops starting switchovers as soon as one has a problem, because the same problem may affect all of them.
  */
 export const switchOverInTurn = async <Move>(
   { atWork, waiting }: Switchovers<Move>,

@@ -8,12 +8,12 @@ import type { Request } from '../runs/run-workflow.ts';
 import { shellWord } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 
-/** What people asked `gdf evacuate` to do. */
+/** The arguments of `gdf evacuate`. */
 export interface Order {
   readonly from: Region;
-  /** Empty for all datastores whose primary is in `from`. */
+  /** If empty, all datastores whose primary is in `from` are moved. */
   readonly names: readonly string[];
-  /** The Region that takes over, if people named one. */
+  /** The target Region, if the user specified one. */
   readonly region?: Region | undefined;
   readonly failover?: true | undefined;
   readonly override?: readonly string[] | undefined;
@@ -23,23 +23,25 @@ export interface Order {
   readonly dryRun?: true | undefined;
 }
 
-/** Throws `UsageError` if the order names something unknown, or if the workflow would refuse its requests. */
+/** Throws `UsageError` if the request contains an unknown name, or if the workflow would reject the resulting input. */
 export const checkOrder = (config: Config, order: Order): void => {
   const { from, names, region, failover, override, allowStaleDns, by } = order;
   known('member Region', from, config.regions);
   if (region !== undefined && known('member Region', region, config.regions) === from)
-    throw new UsageError(`--region: ${from} is the Region to leave. Name the Region that takes over`);
+    throw new UsageError(`--region: ${from} is the Region being evacuated. Specify the Region to promote`);
   for (const name of names)
     for (const member of [from, region ?? from]) membersNamed(theDatastore(config, name), member);
   if (failover && allowStaleDns)
-    throw new UsageError('--allow-stale-dns is for switchovers: a failover never stops for DNS');
+    throw new UsageError('--allow-stale-dns applies only to switchovers: DNS never blocks a failover');
   if (override === undefined) return;
-  if (!failover) throw new UsageError('--override needs --failover: a switchover overrides no guard');
+  if (!failover) throw new UsageError('--override requires --failover: guards cannot be overridden in a switchover');
   checkGuards(override);
   checkRequester(override, by);
 };
 
-/** The input of each run. With `expectedPrimary`, no repetition of the order can move a datastore twice. Pure. */
+/**
+ * Builds the input for one run. `expectedPrimary` prevents a repeated evacuation from moving a datastore twice. Pure.
+ */
 export const requestOf = ({ from, failover, override, reason, by }: Order, datastore: string): Request => ({
   datastore,
   ...(failover ? { override } : { mode: 'switchover' }),
@@ -48,7 +50,7 @@ export const requestOf = ({ from, failover, override, reason, by }: Order, datas
   requestedBy: by,
 });
 
-/** The command line of an order. Pure. */
+/** Formats a request as a command line. Pure. */
 export const commandOf = (
   { from, names, region, failover, override, allowStaleDns, reason, by }: Order,
   flags: string,

@@ -12,7 +12,7 @@ import { commandOf, type Order } from './order.ts';
 import { objects, type Plan } from './rehearse.ts';
 import { commandsToLeave, type LeftCache } from './way-out.ts';
 
-/** What an evacuation would do: one row for each datastore, and the reason of each guard once. Pure. */
+/** Formats an evacuation plan: one row per datastore, followed by each guard's reason once. Pure. */
 export const planLines = (plans: readonly Plan[], { failover }: Order): readonly Line[] => {
   const rows = plans.map((plan) => [plan.name, plan.to ?? '', ...(failover ? [lossOf(plan)] : []), verdictOf(plan)]);
   const reasons = Map.groupBy(
@@ -34,23 +34,23 @@ const lossOf = (plan: Plan): string => {
 };
 
 const otherRun: Readonly<Record<OpenRun['state'], string>> = {
-  works: 'not needed: a run is at work',
-  waits: 'skipped: a run waits for evidence',
-  asks: 'skipped: a run asks for approval',
+  works: 'not needed: a run is in progress',
+  waits: 'skipped: a run is waiting for evidence',
+  asks: 'skipped: a run is waiting for approval',
 };
 
 const verdictOf = (plan: Plan): Piece => {
-  if (plan.step === 'none') return 'not needed: it is there already';
+  if (plan.step === 'none') return 'not needed: already in that Region';
   if (plan.step === 'skip') return { text: otherRun[plan.run.state], style: 'warn' };
   if (plan.step === 'fail') return { text: `failed: ${plan.failure}`, style: 'bad' };
   const guards = plan.objections.map(({ guard }) => guard).join(', ');
   if (plan.step === 'hold') return { text: `would stop: ${guards}`, style: 'bad' };
-  if (plan.staleDns !== undefined) return { text: 'passed; the clients of DNS stay behind', style: 'warn' };
-  if (plan.needsApproval) return { text: 'passed; somebody else must approve', style: 'warn' };
+  if (plan.staleDns !== undefined) return { text: 'passed; DNS clients will not follow', style: 'warn' };
+  if (plan.needsApproval) return { text: 'passed; someone else must approve', style: 'warn' };
   return guards === '' ? { text: 'passed', style: 'good' } : { text: `would wait: ${guards}`, style: 'warn' };
 };
 
-/** The listed ECS services of the datastores that would move, each once. Pure. */
+/** Lists the configured ECS services of the datastores that would move, without duplicates. Pure. */
 export const restartLines = (plans: readonly Plan[], { datastores }: Pick<Config, 'datastores'>): readonly string[] => {
   const uses = plans.flatMap(({ name, step }) => {
     const listing = (step === 'start' && datastores[name]) || {};
@@ -61,33 +61,35 @@ export const restartLines = (plans: readonly Plan[], { datastores }: Pick<Config
   if (uses.length === 0) return [];
   return [
     '',
-    'These ECS services get a new host only with a restart, which takes minutes:',
+    'These ECS services must be restarted to pick up the new endpoint, which takes several minutes:',
     ...[...Map.groupBy(uses, ({ service }) => service)].map(
       ([service, those]) => `  ${service}, for ${those.map(({ name }) => name).join(', ')}`,
     ),
   ];
 };
 
-/** What else depends on the Region. */
+/** The other resources that depend on the Region. */
 export interface LeftBehind {
   readonly withoutStandby: readonly string[];
   readonly caches: readonly LeftCache[];
 }
 
-/** What an evacuation does not move. Pure. */
+/** Describes the resources that an evacuation does not move. Pure. */
 export const leftBehindLines = ({ withoutStandby, caches }: LeftBehind, { from }: Order, session: Reader): string[] => [
   ...(withoutStandby.length > 0
-    ? ['', `These datastores stay, and their only standby is in ${from}: ${withoutStandby.join(', ')}.`]
+    ? ['', `These datastores will not move, but their only standby is in ${from}: ${withoutStandby.join(', ')}.`]
     : []),
-  ...(caches.length > 0 ? ['', `These caches have no standby, and stay in ${from}. To move them, begin with:`] : []),
+  ...(caches.length > 0
+    ? ['', `These caches have no standby and will stay in ${from}. To move them, start with:`]
+    : []),
   ...commandsToLeave(caches).map((command) => `  ${typedIn(session, command)}`),
 ];
 
-/** The commands that get past the dry runs that object. Pure. */
+/** Suggests commands to get past blocked dry runs. Pure. */
 export const remedyLines = (plans: readonly Plan[], order: Order, flags: string): string[] => {
   if (order.failover) {
     const isAsking = plans.some((plan) => plan.step === 'skip' && plan.run.state === 'asks');
-    const answer = isAsking ? ['', 'To answer the runs that ask:', `  ${gdf} approve --all${flags}`] : [];
+    const answer = isAsking ? ['', 'To respond to the approval requests:', `  ${gdf} approve --all${flags}`] : [];
     return [...overrideLines(plans, order, flags), ...answer];
   }
   const names = plans.filter((plan) => !objects(plan) && plan.step !== 'none').map(({ name }) => name);
@@ -98,12 +100,14 @@ export const remedyLines = (plans: readonly Plan[], order: Order, flags: string)
   );
   return [
     ...anywayLines(plans, order, flags),
-    ...(isOutage ? ['', `If ${order.from} is lost:`, `  ${commandOf({ ...order, failover: true }, flags)}`] : []),
+    ...(isOutage ? ['', `If ${order.from} is down:`, `  ${commandOf({ ...order, failover: true }, flags)}`] : []),
     ...(names.length > 0 ? ['', 'To move only the others:', `  ${commandOf({ ...order, names }, flags)}`] : []),
   ];
 };
 
-/** One command for all that only DNS holds. It leaves out the datastores that something else would hold. */
+/**
+ * Suggests one command for all datastores that are blocked only by DNS. It omits datastores that have other blockers.
+ */
 const anywayLines = (plans: readonly Plan[], order: Order, flags: string): string[] => {
   const movable = plans.filter((plan) => !objects(plan) || (plan.step === 'hold' && plan.staleDns !== undefined));
   if (!movable.some(objects)) return [];
@@ -111,7 +115,7 @@ const anywayLines = (plans: readonly Plan[], order: Order, flags: string): strin
   return ['', `${toMoveAnyway}:`, `  ${commandOf({ ...order, names, allowStaleDns: true }, flags)}`];
 };
 
-/** One command for each set of guards, so that none overrides more for a datastore than held it. */
+/** Suggests one command per set of guards, so that each datastore overrides only the guards that blocked it. */
 const overrideLines = (plans: readonly Plan[], order: Order, flags: string): string[] => {
   const held = Map.groupBy(
     plans.flatMap((plan) => (plan.step === 'hold' ? [plan] : [])),
@@ -124,7 +128,7 @@ const overrideLines = (plans: readonly Plan[], order: Order, flags: string): str
     const names = these.map(({ name }) => name);
     return [
       '',
-      `To override the guards${mayLose ? ' (it may lose data, so somebody else must approve)' : ''}:`,
+      `To override the guards${mayLose ? ' (this may lose data, so someone else must approve)' : ''}:`,
       `  ${commandOf({ ...order, names, override, reason: order.reason ?? unexplained, by }, flags)}`,
     ];
   });

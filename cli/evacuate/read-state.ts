@@ -17,7 +17,7 @@ import type { Session } from '../session.ts';
 import type { DatastoreState, OpenRun } from './datastore-state.ts';
 import { type LeftCache, wayOut } from './way-out.ts';
 
-/** Reads a datastore in these Regions, by default in all its members. Changes nothing, and never rejects. */
+/** Reads a datastore's state in the given Regions, by default all member Regions. Read-only, and never rejects. */
 export const readDatastoreState = async (
   session: Session,
   [name, datastore]: Named,
@@ -36,7 +36,10 @@ export const readDatastoreState = async (
   return { name, datastore, groups, runs: read.flatMap(({ run }) => run ?? []) };
 };
 
-/** The open run of a datastore in a Region. Undefined also if that cannot be read: the claim still excludes a second one. */
+/**
+ * Finds a datastore's open run in a Region. Also returns undefined if the read fails, which is safe because the lock
+ * still prevents a second run.
+ */
 export const readOpenRun = async (
   session: Session,
   place: { readonly name: string; readonly region: Region },
@@ -47,20 +50,20 @@ const openRunIn = async (
   { region, incident: read }: { readonly region: Region; readonly incident: CallResult<Incident> },
 ): Promise<OpenRun | undefined> => {
   const incident = valueIfAnswered(read);
-  // A new run waits for `Reconcile`, and takes the claim of a question whose outage is over.
+  // A new run waits for `Reconcile`, and takes over the lock from an approval request whose outage is resolved.
   if (!incident?.claim || isReconcile(incident.claim.owner) || isShownAsMoot(incident)) return undefined;
   const { claim, intent } = incident;
   const execution = executionArnOf(claim.owner);
   const status = await askInTime(session, region, () => executions(session.world(region)).status(execution));
-  // The claim of a run that was stopped stays until the next run takes it.
+  // A stopped run keeps its lock until the next run takes it over.
   if (valueIfAnswered(status)?.state !== 'running') return undefined;
   const state = isOpenQuestion(incident, Date.now()) ? 'asks' : claim.yielding ? 'waits' : 'works';
   return { region, execution, state, movesFrom: intent?.owner === claim.owner ? intent.from : undefined };
 };
 
 /**
- * The caches under `backups` whose clients are led to `from`. If that cannot be read, a cache is taken to be at home. The
- * copy of a datastore has no clients.
+ * Lists the backed-up caches whose clients are pointed to `from`. If the parameters cannot be read, a cache is assumed
+ * to be in its home Region. A datastore's copy is excluded because it has no clients.
  */
 export const readCachesIn = async (session: Session, from: Region): Promise<readonly LeftCache[]> => {
   const { config } = session;

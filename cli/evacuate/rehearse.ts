@@ -14,7 +14,7 @@ import { UsageError } from '../usage-error.ts';
 import { type DatastoreState, hasLeft, type OpenRun, primariesIn, runInTheWay } from './datastore-state.ts';
 import { type Order, requestOf } from './order.ts';
 
-/** What an evacuation would do with one datastore. */
+/** The planned action for one datastore in an evacuation. */
 export type Plan = { readonly name: string } & (
   | { readonly step: 'none'; readonly to: Region }
   | { readonly step: 'skip'; readonly to: Region; readonly run: OpenRun }
@@ -27,23 +27,23 @@ interface Rehearsed {
   readonly step: 'start' | 'hold';
   readonly to: Region;
   readonly objections: readonly Objection[];
-  /** The guards that the order overrides, and those that it would have to. */
+  /** The guards that the request overrides, plus those that it would need to override. */
   readonly against: readonly Guard[];
   readonly needsApproval: boolean;
-  /** Of a failover. Undefined means unknown. */
+  /** The expected loss in a failover. Undefined if unknown. */
   readonly lossMs: number | undefined;
-  /** Set if the request of the switchover has this member. */
+  /** Set if the switchover request includes this field. */
   readonly allowStaleDns?: true;
-  /** Set if the clients of DNS could not follow a switchover, and nothing else speaks against it. */
+  /** Set if DNS clients would not follow a switchover and there is no other blocker. */
   readonly staleDns?: string | undefined;
 }
 
 interface Candidate extends DatastoreState {
-  /** A running game day has yet to move the primary into the Region to leave. */
+  /** A running game day will still move the primary into the Region being evacuated. */
   readonly isReturning: boolean;
 }
 
-/** Makes the dry run of a datastore, if a run is needed. Changes nothing. */
+/** Performs a dry run for a datastore, if it needs a run. Does not change anything. */
 export const rehearse = async (session: Session, order: Order, current: Candidate): Promise<Plan> => {
   const { name, groups, runs } = current;
   const primaries = primariesIn(groups.values());
@@ -79,7 +79,7 @@ export const rehearse = async (session: Session, order: Order, current: Candidat
   }
 };
 
-/** Never the Region to leave, though one Region may see it as a SECONDARY already. */
+/** Never returns the Region being evacuated, even if one Region already reports it as a SECONDARY. */
 const targetOf = ({ datastore, groups }: DatastoreState, { from, region }: Order): Region | undefined => {
   if (region !== undefined) return region in datastore.replicationGroups ? region : undefined;
   const preference = datastore.preference.filter((each) => each !== from);
@@ -94,6 +94,6 @@ const whyNoTarget = (session: Session, { datastore, groups }: DatastoreState): s
   return `no Region can take over (${unread.join('; ') || `its members are ${members}`})`;
 };
 
-/** Whether a datastore keeps a planned evacuation from starting. A run that only waits is handling an outage. Pure. */
+/** Whether a datastore blocks a planned evacuation. A run that is only waiting is handling an outage. Pure. */
 export const objects = (plan: Plan): boolean =>
   plan.step === 'hold' || plan.step === 'fail' || (plan.step === 'skip' && plan.run.state !== 'works');

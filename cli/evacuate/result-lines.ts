@@ -10,7 +10,7 @@ import { type Ending, isFlawless } from './ending.ts';
 import type { Progress } from './move-all.ts';
 import { commandOf, type Order } from './order.ts';
 
-/** What happens to a datastore now, without its name. Pure. */
+/** Formats a progress event, without the datastore name. Pure. */
 export const progressPieces = (progress: Progress, order: Order, flags: string): readonly Piece[] => [
   { text: (progress.kind === 'steps' ? secondsText(progress.seconds) : '').padEnd(9), style: 'dim' },
   hang,
@@ -20,11 +20,11 @@ export const progressPieces = (progress: Progress, order: Order, flags: string):
 const progressText = (progress: Progress, order: Order, flags: string): Piece => {
   switch (progress.kind) {
     case 'starts':
-      return { text: `starts in ${progress.to}`, style: 'dim' };
+      return { text: `starting in ${progress.to}`, style: 'dim' };
     case 'follows':
-      return { text: `another run is at work in ${progress.to}; waiting for it`, style: 'dim' };
+      return { text: `another run is in progress in ${progress.to}; waiting for it to finish`, style: 'dim' };
     case 'asks':
-      return { text: `waits for approval, in another terminal: ${gdf} approve --all${flags}`, style: 'strong' };
+      return { text: `waiting for approval; in another terminal, run: ${gdf} approve --all${flags}`, style: 'strong' };
     case 'steps':
       return progress.detail;
     case 'ends':
@@ -41,29 +41,29 @@ const endingText = (ending: Ending | undefined, order: Order): string => {
     case 'failed':
       return `failed: ${ending.failure}`;
     case 'unknown':
-      return `not known: ${ending.failure}`;
+      return `unknown: ${ending.failure}`;
     case 'skipped':
-      return ending.isAsking ? 'skipped: another run asked for approval' : 'skipped: there was another run';
+      return ending.isAsking ? 'skipped: another run requested approval' : 'skipped: another run was in progress';
   }
 };
 
 const outcomeText = ({ outcome, reason, rtoMs, rpoBoundMs, recoveryPoint }: Outcome, { failover }: Order): string => {
-  if (outcome === 'lossless') return `lossless${rtoMs === undefined ? '' : `; writes waited ${durationOf(rtoMs)}`}`;
+  if (outcome === 'lossless') return `lossless${rtoMs === undefined ? '' : `; writes paused for ${durationOf(rtoMs)}`}`;
   if (!failover && recoveryPoint !== undefined)
     return `${outcome}: ${reason}; writes to the old primary since ${timeOf(recoveryPoint)} may be lost`;
   if (outcome !== 'lossy' || !failover) return `${outcome}: ${reason}`;
   return rpoBoundMs === undefined
-    ? 'lossy: it is not known how many writes are lost'
+    ? 'lossy: the number of lost writes is unknown'
     : `lossy: about ${durationOf(rpoBoundMs)} of writes may be lost`;
 };
 
-/** Where the datastores are, and what became of their runs. */
+/** The final location of each datastore and the result of its run. */
 export interface Result {
   readonly arrivals: readonly Arrival[];
   readonly endings: ReadonlyMap<string, Ending>;
 }
 
-/** The last table, what to do next, and the verdict. Pure. */
+/** Formats the final table, the next steps and the summary. Pure. */
 export const resultLines = (result: Result, order: Order, flags: string): readonly Line[] => {
   const { arrivals, endings } = result;
   const rows = arrivals.map((arrival): readonly Piece[] => [
@@ -79,7 +79,7 @@ export const resultLines = (result: Result, order: Order, flags: string): readon
     ...(troubled.length > 0 ? [`Check the clients of ${troubled.join(', ')}.`] : []),
     ...(restarting.length > 0
       ? [
-          `The ECS services of ${restarting.join(', ')} do not all follow yet. To see them: ${gdf} status --watch${flags}`,
+          `Some ECS services of ${restarting.join(', ')} have not picked up the new endpoint yet. To watch them: ${gdf} status --watch${flags}`,
         ]
       : []),
   ];
@@ -111,12 +111,14 @@ const nextLines = ({ arrivals, endings }: Result, order: Order, flags: string): 
   const homeward = Map.groupBy(moved, ({ primaries }) => primaries.join());
   const lines: (readonly [string, string] | false | undefined)[] = [
     staying.some((ending) => ending?.kind === 'skipped' && ending.isAsking) && [
-      'To answer the runs that ask',
+      'To respond to the approval requests',
       `${gdf} approve --all${flags}`,
     ],
-    troubled && [`To see what the clients of ${troubled.name} need`, `${gdf} status ${troubled.name}${flags}`],
+    troubled && [`For next steps for the clients of ${troubled.name}`, `${gdf} status ${troubled.name}${flags}`],
     staying.length > 0 && [
-      order.failover ? 'To try the others again' : 'To move the others, once you know why it stopped',
+      order.failover
+        ? 'To retry the remaining datastores'
+        : 'To move the remaining datastores after you know why the evacuation stopped',
       commandOf(order, flags),
     ],
     staying.some((ending) => ending?.kind === 'ended' && ending.outcome.overrideWith?.allowStaleDns) && [
@@ -124,7 +126,7 @@ const nextLines = ({ arrivals, endings }: Result, order: Order, flags: string): 
       commandOf({ ...order, allowStaleDns: true }, flags),
     ],
     ...[...homeward].map(([now, these]): readonly [string, string] => [
-      `To move back${order.failover ? `, once ${from} follows again` : ' later'}`,
+      `To move back${order.failover ? ` after ${from} has rejoined as a secondary` : ' later'}`,
       commandOf({ from: now, names: these.map(({ name }) => name), region: from }, flags),
     ]),
   ];

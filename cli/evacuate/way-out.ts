@@ -11,16 +11,19 @@ import { refugeAmong, withUsableSpares } from '../caches/cache-clusters.ts';
 import type { CacheReading } from '../caches/read-cache.ts';
 import { namesOf, restoreCommand } from '../restore/batch.ts';
 
-/** The options of `gdf restore`, or `status` if no restore is the next step. */
+/** The options for `gdf restore`, or `status` if the next step is not a restore. */
 export type WayOut = { readonly fresh?: true; readonly region: Region } | 'status';
 
-/** A cache under `backups` that an evacuation leaves behind. */
+/** A backed-up cache that an evacuation does not move. */
 export interface LeftCache {
   readonly name: string;
   readonly way: WayOut;
 }
 
-/** One command for all caches that leave in the same way. It names them, because `--all` may mean others too. Pure. */
+/**
+ * Builds one command for each group of caches that move the same way. The command lists the caches, because `--all`
+ * might include others. Pure.
+ */
 export const commandsToLeave = (caches: readonly LeftCache[]): readonly Advice[] =>
   caches.flatMap(({ name, way }) => {
     if (way === 'status') return gdfCommand('status', name);
@@ -29,15 +32,15 @@ export const commandsToLeave = (caches: readonly LeftCache[]): readonly Advice[]
   });
 
 /**
- * How the clients of a cache leave a Region. A cache that may have its data takes it along. If a run or
- * a cluster is in the way of a restore, `gdf status` has the next step. Pure.
+ * Decides how to move a cache's clients out of a Region. A cache that may still have its data is migrated with that
+ * data. If a run or a cluster blocks the restore, `gdf status` shows the next step. Pure.
  */
 export const wayOut = (reading: CacheReading, from: Region): WayOut => {
   const { cache, run } = reading;
   if (run) return 'status';
   const region = refugeOf(cache, from);
   const own = reading.regions.find((each) => each.region === from);
-  // For its first minutes, a lost Region has no noted outage. But its cluster cannot be read.
+  // For the first few minutes of a Region outage, no outage is recorded yet, but the cluster cannot be read.
   const isLost = isGone(judgeCache(reading)?.condition ?? 'unknown') || !valueIfAnswered(own?.cluster);
   if (!isLost) return { fresh: true, region };
   const { found } = refugeAmong(reading, abroadOf(withUsableSpares(reading), { region: from }));

@@ -1,16 +1,19 @@
 import { anotherError } from '../../functions/shared/runbook-link.ts';
 import { type Block, readSections, type Section } from './manual.ts';
 
-/** Something that `gdf explain` prints: a section of the runbook, a row of its subjects, or a word of the glossary. */
+/**
+ * An entry that `gdf explain` can print: a runbook section, a row in the runbook's table of subjects, or a glossary
+ * term.
+ */
 export interface Entry {
   readonly kind: 'section' | 'subject' | 'word';
   readonly title: string;
-  /** What people may type for it. The first is the one that gdf suggests. */
+  /** The names that the user can type for this entry. gdf suggests the first one. */
   readonly names: readonly [string, ...string[]];
-  /** The page of the manual, and the anchor in it. */
+  /** The manual page and the anchor within it. */
   readonly page: string;
   readonly anchor: string | undefined;
-  /** The title of the section that it stands under. */
+  /** The title of the parent section. */
   readonly under: string | undefined;
   readonly blocks: readonly Block[];
 }
@@ -18,13 +21,13 @@ export interface Entry {
 export const runbook = 'runbook.md';
 const glossary = 'glossary.md';
 
-/** The section whose table has the first words of the subjects. */
+/** The section whose table lists the subject prefixes. */
 const subjects = 'What the page says';
 
-/** Pages also name what stands in the first column of these sections' tables. */
+/** Pages also mention the names in the first column of these sections' tables. */
 const withNamesInTable = [anotherError, 'RestartStuck', 'Situations'];
 
-/** Every entry, with the sections first. Throws `UsageError` if a page of the manual is missing. */
+/** Reads all entries, sections first. Throws `UsageError` if a manual page is missing. */
 export const readEntries = (): readonly Entry[] => {
   const sections = readSections(runbook);
   return [
@@ -34,7 +37,7 @@ export const readEntries = (): readonly Entry[] => {
   ];
 };
 
-/** The name to type for a heading: one word that needs no quotes. */
+/** Returns the lookup name for a heading: a single word that does not need shell quoting. */
 const typedName = ({ heading, anchors }: Pick<Section, 'heading' | 'anchors'>): string =>
   /^([A-Z][a-z]*)+$/.test(heading) ? heading : anchors[0];
 
@@ -73,12 +76,12 @@ const rowsOf = ({ blocks }: Section): readonly (readonly string[])[] =>
 
 const codeIn = (cell = ''): readonly string[] => [...cell.matchAll(/`([^`…]+)…?`/g)].map(([, name = '']) => name);
 
-/** The text of an entry outside its code. */
+/** Returns an entry's text without its code blocks. */
 export const proseOf = ({ blocks }: Entry): string =>
   blocks
     .flatMap((block) => (block.kind === 'code' ? [] : block.kind === 'text' ? block.text : block.rows.flat()))
     .join('\n');
 
-/** The section that a link of the runbook leads to. */
+/** Finds the section that a runbook link points to. */
 export const sectionAt = (entries: readonly Entry[], anchor: string): Entry | undefined =>
   entries.find((entry) => entry.kind === 'section' && (entry.anchor === anchor || entry.names.includes(anchor)));

@@ -4,31 +4,31 @@ import { columns, hang, indented, type Line, narrowestColumn, type Piece } from 
 import { type Entry, runbook, sectionAt } from './entries.ts';
 import { type Block, docs } from './manual.ts';
 
-/** A line that may be fitted to the terminal, or commands that must reach it unchanged. */
+/** A line that can be wrapped to the terminal width, or commands that must be printed verbatim. */
 export type Shown = Line | { readonly code: string };
 
-/** Turns Markdown into plain text, in which each link is a number. */
+/** Converts Markdown to plain text, replacing each link with a footnote number. */
 type Plain = (text: string) => string;
 
 interface Context {
   readonly entries: readonly Entry[];
-  /** The entries that are printed together. A link to one of them needs no command. */
+  /** The entries that are printed together. Links between them do not need a command. */
   readonly found: readonly Entry[];
-  /** The end of each command of `gdf explain`. */
+  /** The options to append to each `gdf explain` command. */
   readonly flags: string;
 }
 
-/** An entry for a terminal. Its links are numbered, and a list at its end says what to type or open for each. Pure. */
+/** Formats an entry for the terminal. Links become numbered footnotes that show what to type or open. Pure. */
 export const entryLines = (entry: Entry, { entries, found, flags }: Context): readonly Shown[] => {
   const explain = (name: string): string => `${gdf} explain ${name}${flags}`;
-  /** The label of each command or place. */
+  /** The footnote label for each command or location. */
   const notes = new Map<string, string>();
   let count = 0;
   const plain: Plain = (text) =>
     text.replace(/\[([^\]]+)\]\(([^)]+)\)/g, (_, words: string, link: string) => {
       const section = linkedSection(link, { entry, entries });
       if (section && found.includes(section)) return words;
-      // A table of names would get a number for each.
+      // Otherwise, a table of names would get a footnote for every name.
       const isName = section?.title === words && entry.title === onWakes;
       const target = section ? explain(isName ? 'NAME' : section.names[0]) : placeOf(link);
       if (!notes.has(target)) notes.set(target, isName ? 'Each name' : `[${++count}]`);
@@ -44,14 +44,14 @@ export const entryLines = (entry: Entry, { entries, found, flags }: Context): re
   const rows = [
     ...[...notes].map(([target, label]) => [label, target]),
     ...(chapter ? [['Part of', explain(chapter.names[0])]] : []),
-    ...(parts.length > 0 ? [['Explain also', parts.map(({ names: [name] }) => name).join(', ')]] : []),
+    ...(parts.length > 0 ? [['See also', parts.map(({ names: [name] }) => name).join(', ')]] : []),
   ];
   return [titleOf(entry), ...body, ...(rows.length > 0 ? ['', ...columns(rows)] : [])];
 };
 
 const onWakes = 'What wakes you';
 
-const kinds = { section: '', subject: ' (in the subject of a page)', word: ' (glossary)' } as const;
+const kinds = { section: '', subject: ' (page subject)', word: ' (glossary)' } as const;
 
 const titleOf = ({ kind, title }: Entry): Line => [
   { text: title, style: 'strong' },
@@ -68,7 +68,7 @@ const linkedSection = (
   return (page || entry.page) === runbook ? sectionAt(entries, anchor) : undefined;
 };
 
-/** A URL, or the file on this machine. */
+/** Resolves a link to a URL or a local file path. */
 const placeOf = (link: string): string => (/^https?:/.test(link) ? link : path.join(docs, link));
 
 const blockLines = (block: Block, plain: Plain): readonly Shown[] => {
@@ -77,23 +77,23 @@ const blockLines = (block: Block, plain: Plain): readonly Shown[] => {
   const rows = block.rows.map((row) => row.map((cell) => plain(cell).replaceAll('**', '')));
   if (block.titles.length === 2 && rows.every(([first = '']) => first.length <= narrowestColumn))
     return columns(rows).map(indented);
-  // Sentences do not fit side by side, so each cell gets a line, after the title of its column.
+  // Sentences are too wide for columns, so each cell is printed on its own line after its column title.
   return rows.flatMap((row, at) => {
     const cells = block.titles.map((text, column) => [{ text, style: 'dim' }, row[column] ?? ''] as const);
     return [...(at > 0 ? [''] : []), ...columns(cells.filter(([, cell]) => cell !== '')).map(indented)];
   });
 };
 
-/** Bold text stays bold, and italic text becomes plain. */
+/** Keeps bold text and strips italics. */
 const styled = (text: string): readonly Piece[] =>
   text
     .replace(/(?<![*\w:])\*(\w[\w ]*)\*(?!\*)/g, '$1')
     .split('**')
     .map((piece, at) => (at % 2 === 1 ? { text: piece, style: 'strong' } : piece));
 
-/** Every name, in the groups of the runbook. Pure. */
+/** Lists all names, grouped as in the runbook. Pure. */
 export const listLines = (entries: readonly Entry[]): readonly Line[] => [
-  [hang, `Type one of these names after \`${gdf} explain\`, or paste from a page.`],
+  [hang, `Run \`${gdf} explain\` with one of these names, or paste text from a page.`],
   ...[...Map.groupBy(entries, (entry) => groupOf(entry, entries))].flatMap(([group, members]) => [
     '',
     { text: group, style: 'strong' as const },
@@ -102,6 +102,6 @@ export const listLines = (entries: readonly Entry[]): readonly Line[] => [
 ];
 
 const groupOf = ({ kind, title, under }: Entry, entries: readonly Entry[]): string => {
-  if (kind !== 'section') return kind === 'subject' ? 'Subjects of pages' : 'Glossary';
+  if (kind !== 'section') return kind === 'subject' ? 'Page subjects' : 'Glossary';
   return under ?? (entries.some((each) => each.under === title) ? title : 'General');
 };

@@ -10,11 +10,14 @@ interface Options {
   readonly deployment?: string | undefined;
 }
 
-/** Prints what the manual says of a name, or else all names. Reads nothing but the manual. Throws `UsageError`. */
+/**
+ * Prints the manual's entry for a name, or lists all names if none is given. Reads only the manual. Throws
+ * `UsageError`.
+ */
 export const explain = (typed: string, { output, deployment }: Options): void => {
   const entries = readEntries();
   const found = typed === '' ? [] : lookUp(entries, typed);
-  // The runbook's index is a list of links, which a terminal cannot follow.
+  // The runbook's index is a list of links, which are of no use in a terminal.
   if (found.every(({ title }) => title === 'Index')) {
     if (output === 'json') terminal.printData(entries.map(dataOf));
     else terminal.print(...listLines(entries));
@@ -47,12 +50,12 @@ const dataOf = ({ kind, title, names: [name], under, page, anchor }: Entry) => (
   link: `docs/${page}${anchor === undefined ? '' : `#${anchor}`}`,
 });
 
-/** The runbook says this once at its top, which the reader of one section does not see. */
+/** The runbook states this once at the top, where someone who reads a single section would miss it. */
 const onExamples = (text: string, deployment: string | undefined): readonly Line[] => {
   if (!/\b(sessions|catalog|us-(east|west)-\d)\b/.test(text)) return [];
   const notes = [
-    'The names and Regions above are examples. Put in your own.',
-    ...(deployment === undefined ? [] : [`For the names of ${deployment}: ${gdf} explain in-a-named-deployment`]),
+    'The names and Regions above are examples. Replace them with your own.',
+    ...(deployment === undefined ? [] : [`For the names in ${deployment}: ${gdf} explain in-a-named-deployment`]),
   ];
   return ['', ...notes.map((note): Line => [hang, { text: note, style: 'dim' }])];
 };

@@ -7,8 +7,8 @@ import { UsageError } from '../usage-error.ts';
 import { type Entry, proseOf, sectionAt } from './entries.ts';
 
 /**
- * The entries for what a person typed: a name, or a piece of a page with names in it. One word may have several, such as
- * the guard `Separated` and the subject `SEPARATED`. Throws `UsageError` if there is none. Pure.
+ * Finds the entries for the user's input, which is either a name or an excerpt from a page. One word can match several
+ * entries, such as the guard `Separated` and the subject `SEPARATED`. Throws `UsageError` if nothing matches. Pure.
  */
 export const lookUp = (entries: readonly Entry[], text: string): readonly Entry[] => {
   const typed = text.slice(0, mostCharacters);
@@ -18,10 +18,10 @@ export const lookUp = (entries: readonly Entry[], text: string): readonly Entry[
   return [...new Set([...found, ...sequelOf(entries, found)])];
 };
 
-/** Enough for a whole page. Each word is compared with every name, so a pasted log would take long. */
+/** Enough for a whole page. Every word is compared with every name, so a pasted log would be slow. */
 const mostCharacters = 10_000;
 
-/** Case, spaces and punctuation do not count. */
+/** Ignores case, spaces and punctuation. */
 const keyOf = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
 
 const called = (entries: readonly Entry[], name: string): readonly Entry[] => {
@@ -29,14 +29,19 @@ const called = (entries: readonly Entry[], name: string): readonly Entry[] => {
   return entries.filter(({ names }) => names.some((each) => keyOf(each) === key));
 };
 
-/** The first words of a pasted subject. Without their capitals or their punctuation, "test the page" would be one. */
+/**
+ * Matches the prefix of a pasted subject. It must be in capitals or followed by punctuation, or "test the page" would
+ * match.
+ */
 const subjectOf = (entries: readonly Entry[], typed: string): readonly Entry[] =>
   entries.filter(({ kind, title }) => {
     const begins = (end: string): boolean => typed.toUpperCase().startsWith(`${title}${end}`);
     return kind === 'subject' && (typed.startsWith(`${title} `) || begins(':') || begins(','));
   });
 
-/** The sections of the links, alarms, problems and errors among other words, such as a Region or "is over". */
+/**
+ * Finds the sections for any links, alarms, problems and errors in the text, ignoring other words such as Region names.
+ */
 const namedIn = (entries: readonly Entry[], typed: string): readonly Entry[] =>
   (typed.match(/#[\w-]+|\w+(?:[.-]\w+)*/g) ?? []).flatMap((word, index) => {
     if (word.startsWith('#')) return sectionAt(entries, word.slice(1).toLowerCase()) ?? [];
@@ -46,7 +51,10 @@ const namedIn = (entries: readonly Entry[], typed: string): readonly Entry[] =>
     return alarm ?? (foreignError.test(word) ? called(entries, anotherError) : []);
   });
 
-/** Ordinary words are names too, such as "runs", "served" and "backups". They must not count in the middle of a subject. */
+/**
+ * Some names are ordinary words, such as "runs", "served" and "backups". They must not match in the middle of a
+ * subject.
+ */
 const isNamedBy = ({ kind, under, title, names }: Entry, word: string, index: number): boolean => {
   if (kind === 'subject') return title === 'SEPARATE' && word === title;
   if (kind !== 'section' || under === undefined) return false;
@@ -54,11 +62,11 @@ const isNamedBy = ({ kind, under, title, names }: Entry, word: string, index: nu
   return !isOneWord || word === title || (index === 0 && word !== word.toUpperCase());
 };
 
-/** The usual forms of the errors of AWS, of Step Functions and of Node. No list of them is complete. */
+/** Common patterns for AWS, Step Functions and Node error names. A complete list does not exist. */
 const foreignError =
   /^(States|Lambda|Runtime|Sandbox)\.|^(AccessDenied|Throttl|Invalid(ChangeBatch|Parameter|Input)|NoSuch|E(CONN|TIMED|AI_|NOTFOUND))|\w(Exception|Error|Fault|Failure|NotFound|Exceeded)$|^(Error|ServiceUnavailable)$/i;
 
-/** The row of a subject is one line. If it has one link, the reader needs that section next. */
+/** A subject's entry is only one line. If it contains exactly one link, the linked section is printed too. */
 const sequelOf = (entries: readonly Entry[], found: readonly Entry[]): readonly Entry[] => {
   const last = found.findLast(({ kind }) => kind === 'subject');
   if (!last || found.some(({ kind }) => kind === 'section')) return [];
@@ -75,11 +83,11 @@ const notFound = (entries: readonly Entry[], text: string): string => {
   const mentions = mentioning(entries, typed);
   const near = nearest(entries, typed.replace(/^.*#/, ''));
   if (near.length > 0) return `${lead}: did you mean ${listed([...near, ...mentions])}?`;
-  if (mentions.length > 0) return `${lead}, but these mention it: ${listed(mentions)}`;
-  return `${lead}. ${gdf} explain lists the names. For an error of AWS: ${gdf} explain ${anchorOf(anotherError)}`;
+  if (mentions.length > 0) return `${lead}, but these sections mention it: ${listed(mentions)}`;
+  return `${lead}. ${gdf} explain lists the names. For an AWS error: ${gdf} explain ${anchorOf(anotherError)}`;
 };
 
-/** The names that differ by a few letters, the nearest first, and then those that contain the typed text. */
+/** Suggests names that differ by a few letters, closest first, followed by names that contain the input. */
 const nearest = (entries: readonly Entry[], typed: string): readonly string[] => {
   const key = keyOf(typed);
   const maxDistance = Math.floor(key.length / 4);
@@ -91,7 +99,7 @@ const nearest = (entries: readonly Entry[], typed: string): readonly string[] =>
   return [...similar.map(({ name }) => name), ...names.filter((name) => key.length > 3 && keyOf(name).includes(key))];
 };
 
-/** Pages also quote settings and the answers of a cache, such as `OOM`. The runbook has those as code. */
+/** Pages also quote settings and cache errors such as `OOM`, which the runbook formats as code. */
 const mentioning = (entries: readonly Entry[], typed: string): readonly string[] =>
   entries
     .filter((entry) => proseOf(entry).toLowerCase().includes(`\`${typed.toLowerCase()}\``))

@@ -4,43 +4,43 @@ import { anchorOf } from '../../functions/contract/advice.ts';
 import { isCheckout } from '../programs.ts';
 import { UsageError } from '../usage-error.ts';
 
-/* Reads the pages that `gdf explain` prints. It knows only the Markdown that they use. */
+/* Reads the manual pages that `gdf explain` prints. Supports only the Markdown subset that they use. */
 
-/** The folder of the manual. In the package, the code of gdf lies as deep in `dist/` as this file does in a checkout. */
+/** The manual's folder. In the package, gdf's code is at the same depth under `dist/` as this file is in a checkout. */
 export const docs = path.join(import.meta.dirname, '../../docs');
 
 export type Block =
-  /** A paragraph or an item of a list, on one line. `lead` is its indentation, with the bullet or the number. */
+  /** A paragraph or list item, joined into one line. `lead` is its indentation, including the bullet or number. */
   | { readonly kind: 'text'; readonly lead: string; readonly text: string }
-  /** Commands, as they stand in the page. */
+  /** Commands, exactly as they appear in the page. */
   | { readonly kind: 'code'; readonly code: string }
   | { readonly kind: 'table'; readonly titles: readonly string[]; readonly rows: readonly (readonly string[])[] };
 
 export interface Section {
   readonly heading: string;
-  /** Its own anchor, then those of earlier releases. */
+  /** The current anchor, followed by the anchors from earlier releases. */
   readonly anchors: readonly [string, ...string[]];
-  /** The heading of the second level that it stands under. */
+  /** The parent second-level heading. */
   readonly under: string | undefined;
   readonly blocks: readonly Block[];
 }
 
-/** The sections of a page of the manual. Throws `UsageError` if the page is missing. */
+/** Reads the sections of a manual page. Throws `UsageError` if the page is missing. */
 export const readSections = (page: string): readonly Section[] => {
   const file = path.join(docs, page);
   try {
     return sectionsOf(readFileSync(file, 'utf8'));
   } catch (cause) {
-    const remedy = isCheckout ? 'restore it with git' : 'install the package again';
+    const remedy = isCheckout ? 'restore it with git' : 'reinstall the package';
     throw new UsageError(`cannot read ${file}: ${remedy}`, { cause });
   }
 };
 
-/** The sections of a page, each up to the next heading of any level. Pure. */
+/** Splits a page into sections at headings of any level. Pure. */
 export const sectionsOf = (page: string): readonly Section[] => {
   const sections: (Section & { readonly anchors: [string, ...string[]]; readonly blocks: Block[] })[] = [];
   let chapter: string | undefined;
-  // Git may check a page out with Windows's line ends, which bash would refuse in a command.
+  // Git may check out a page with Windows line endings, which would break a command that is pasted into bash.
   for (const [chunk] of page.replaceAll('\r\n', '\n').matchAll(chunks)) {
     const [, level, heading] = /^(#+) (.+)/.exec(chunk) ?? [];
     if (heading === undefined) {
@@ -54,7 +54,7 @@ export const sectionsOf = (page: string): readonly Section[] => {
   return sections;
 };
 
-/** Fenced code, or the lines up to the next empty one. */
+/** Matches a fenced code block, or the lines up to the next blank line. */
 const chunks = /^ *```[\s\S]*?^ *```$|^.+(?:\n.+)*/gm;
 
 const blocksOf = (chunk: string): readonly Block[] => {

@@ -4,10 +4,10 @@ import { names } from '../../functions/contract/names.ts';
 import { shellWord } from '../text.ts';
 import { type ExportedStack, revisionParameter, scriptFile } from './export-index.ts';
 
-/** A shell script that deploys the stacks in their order with the AWS CLI. Pure. */
+/** Generates a shell script that deploys the stacks in dependency order with the AWS CLI. Pure. */
 export const deployScript = (config: Config, stacks: readonly ExportedStack[]): string => `#!/bin/sh
-# Written by \`gdf export\`, which overwrites this file. Deploys all stacks with the AWS CLI, or only the named ones.
-# Every call goes to the Region of its stack, so that one Region can be repaired while another is lost.
+# Written by \`gdf export\`, which overwrites this file. Deploys all stacks with the AWS CLI, or only those specified.
+# Each call goes only to its stack's Region, so you can repair one Region while another is down.
 #
 #   ${scriptFile} [--remove=DATASTORE]... [STACK]...
 set -euf
@@ -29,10 +29,10 @@ ${stacks.map(({ name, region }) => `  if has "$wanted" ${name}; then "$1" ${name
 lost='' kept=''
 for_each_stack check
 if [ -n "$lost" ]; then
-  echo "These datastores are deployed and not in this export, so they lose their protection if it is deployed:$lost" >&2
-  # Without a datastore in common, this export is of another configuration, and no change of the deployed one.
+  echo "These datastores are deployed but are not in this export, so deploying it removes their protection:$lost" >&2
+  # If no datastore is shared, this export is a different configuration, not an update of the deployed one.
   [ -n "$kept" ] ||
-    stop "Nothing was deployed: these stacks run another configuration. Give yours a name of its own and export again, or add them to yours, or remove them on purpose with:$(for name in $lost; do printf ' --remove=%s' "$name"; done)"
+    stop "Nothing was deployed: these stacks run a different configuration. Give your configuration its own name and export again, add these datastores to it, or remove them explicitly with:$(for name in $lost; do printf ' --remove=%s' "$name"; done)"
 fi
 for_each_stack deploy
 `;
@@ -50,22 +50,22 @@ for word in $words; do
 done
 wanted=\${wanted:-$all}
 for name in $removed; do
-  if has "$datastores" "$name"; then stop "$name is in this export: take it out of the configuration, and export again."; fi
+  if has "$datastores" "$name"; then stop "$name is in this export: remove it from the configuration and export again."; fi
 done`;
 
-/** Credentials that may deploy but not list the resources of a stack still deploy. */
+/** Credentials that can deploy a stack but cannot list its resources are still allowed to deploy. */
 const check = (
   account: string,
-): string => `# Adds each datastore of the deployed stack to $kept or to $lost. The stack has one function TouchCache for each.
+): string => `# Adds each deployed datastore to $kept or $lost. The stack has one TouchCache function per datastore.
 check() {
   stack=$1 region=$2
   signed_in=$(aws sts get-caller-identity --region "$region" --query Account --output text)
-  [ "$signed_in" = ${account} ] || stop "This export is for the account ${account}, and the credentials are of $signed_in."
+  [ "$signed_in" = ${account} ] || stop "This export is for account ${account}, but the credentials are for account $signed_in."
   if ! answer=$(aws cloudformation list-stack-resources --region "$region" --stack-name "$stack" --output text \\
     --query "StackResourceSummaries[?ResourceType=='AWS::Lambda::Function' && ResourceStatus!='DELETE_COMPLETE'].PhysicalResourceId" 2>&1); then
     case $answer in
       *'does not exist'*) return 0 ;;
-      *AccessDenied*) echo "Without cloudformation:ListStackResources, nothing checks whether $stack has other datastores." >&2; return 0 ;;
+      *AccessDenied*) echo "Without cloudformation:ListStackResources, this script cannot check whether $stack has other datastores." >&2; return 0 ;;
       *) echo "$answer" >&2; exit 1 ;;
     esac
   fi
@@ -83,7 +83,7 @@ const deploy = (config: Config): string => `deploy() {
   aws s3api head-bucket --region "$region" --bucket "$bucket" --expected-bucket-owner ${config.account} >/dev/null 2>&1 ||
     aws s3 mb "s3://$bucket" --region "$region"${tagBucket(config.tags)}
   aws s3 sync functions "s3://$bucket/functions" --region "$region" --size-only --only-show-errors
-  # A stack whose creation failed takes no update.
+  # A stack whose creation failed cannot be updated.
   case $(aws cloudformation describe-stacks --region "$region" --stack-name "$stack" --query 'Stacks[0].StackStatus' --output text 2>/dev/null) in
     ROLLBACK_COMPLETE* | ROLLBACK_FAILED*)
       echo "Deleting $stack first, because its creation was rolled back"
@@ -91,7 +91,7 @@ const deploy = (config: Config): string => `deploy() {
       aws cloudformation wait stack-delete-complete --region "$region" --stack-name "$stack"
       ;;
   esac
-  # The parameter tells Terraform that the stack may no longer run the template of its last apply.
+  # The parameter signals to Terraform that the stack may differ from the template that it last applied.
   aws cloudformation deploy --region "$region" --stack-name "$stack" --template-file "templates/$stack.json" \\
     --s3-bucket "$bucket" --s3-prefix templates --capabilities CAPABILITY_NAMED_IAM --no-fail-on-empty-changeset \\
     --parameter-overrides ${revisionParameter}=${scriptFile}

@@ -17,10 +17,10 @@ import {
 } from './export-index.ts';
 import { terraformModule } from './terraform-module.ts';
 
-/** The content of each file, by its path in the export. */
+/** The contents of each exported file, keyed by relative path. */
 export type Files = ReadonlyMap<string, Uint8Array>;
 
-/** What the CDK writes about a stack in `manifest.json`. */
+/** A stack's entry in the CDK's `manifest.json`. */
 interface Artifact {
   readonly type: string;
   readonly environment: string;
@@ -28,7 +28,7 @@ interface Artifact {
   readonly properties: { readonly templateFile: string };
 }
 
-/** The export of a cloud assembly. Nothing in it depends on the time, the machine or a path. */
+/** Builds the export from a cloud assembly. The output does not depend on the time, the machine or any local path. */
 export const exportOf = (assembly: string, config: Config): { readonly index: Index; readonly files: Files } => {
   const read = (file: string) => JSON.parse(readFileSync(path.join(assembly, file), 'utf8'));
   const artifacts = new Map(
@@ -68,13 +68,13 @@ export const exportOf = (assembly: string, config: Config): { readonly index: In
 
 const attributesOf = (
   config: Config,
-): string => `# With the line ends of Windows, ${scriptFile} would not start, and each template would have another hash.
+): string => `# With Windows line endings, ${scriptFile} would not run and the template hashes would change.
 /${attributesFile} text eol=lf
 /gdf-* text eol=lf
 /templates/${namesIn(config).stem}-*.json text eol=lf
 `;
 
-/** Indented if that fits, so that people can review a diff. */
+/** Serialises a template with indentation if that fits the size limit, so that diffs are easy to review. */
 export const templateBytes = (template: object): Buffer => {
   const indented = Buffer.from(`${JSON.stringify(template, undefined, 2)}\n`);
   return indented.length <= maxTemplateBytes ? indented : Buffer.from(`${JSON.stringify(template)}\n`);
@@ -88,7 +88,10 @@ const inOrder = (stacks: readonly ExportedStack[]): ExportedStack[] => {
   return [...new Set(stacks.flatMap(withEarlier))];
 };
 
-/** A zip file has local times, so a local date gives the same bytes in every time zone. Lambda must be able to read it. */
+/**
+ * Zip files store local times, so a local date produces identical bytes in every time zone. The file mode lets Lambda
+ * read the files.
+ */
 const zipOf = (folder: string): Uint8Array =>
   zipSync(Object.fromEntries(filesUnder(folder).map((name) => [name, readFileSync(path.join(folder, name))])), {
     mtime: new Date(2000, 0, 1, 12),
@@ -96,7 +99,7 @@ const zipOf = (folder: string): Uint8Array =>
     attrs: 0o100644 * 2 ** 16,
   });
 
-/** With slashes and sorted, so that every system gives the same list. */
+/** Uses forward slashes and sorts the paths, so that the list is the same on every platform. */
 const filesUnder = (folder: string): string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((name) => statSync(path.join(folder, name)).isFile())
@@ -114,7 +117,7 @@ interface Template {
   >;
 }
 
-/** The template as the CDK wrote it, except that its code comes from a bucket that a parameter names. */
+/** Returns the CDK's template unchanged, except that the function code comes from a bucket specified by a parameter. */
 const withoutBootstrap = (
   { Parameters, Rules, ...template }: Template,
   { bucket, keyOf }: { readonly bucket: string; readonly keyOf: (assetKey: string) => string },
@@ -127,7 +130,11 @@ const withoutBootstrap = (
   }
   const { BootstrapVersion: _version, ...parameters } = Parameters ?? {};
   const { CheckBootstrapVersion: _check, ...rules } = Rules ?? {};
-  const CodeBucket = { Type: 'String', Default: bucket, Description: 'The bucket in this Region that has functions/' };
+  const CodeBucket = {
+    Type: 'String',
+    Default: bucket,
+    Description: 'The bucket in this Region that contains functions/',
+  };
   const exported = {
     ...template,
     Parameters: { ...parameters, ...(functions.size > 0 && { CodeBucket }) },
@@ -137,15 +144,15 @@ const withoutBootstrap = (
 };
 
 /**
- * An output repeats the parameter, because CloudFormation skips an update that changes no resource and no output.
- * Terraform would then plan the same update for ever.
+ * An output echoes the parameter, because CloudFormation skips an update that does not change any resource or output.
+ * Terraform would then plan the same update forever.
  * https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/2027
  */
 const withRevision = (template: Template): Template => ({
   ...template,
   Parameters: {
     ...template.Parameters,
-    [revisionParameter]: { Type: 'String', Default: 'unknown', Description: 'Tells Terraform which template this is' },
+    [revisionParameter]: { Type: 'String', Default: 'unknown', Description: 'Identifies the template to Terraform' },
   },
   Outputs: { ...template.Outputs, DeployedRevision: { Value: { Ref: revisionParameter } } },
 });

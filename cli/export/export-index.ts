@@ -7,27 +7,29 @@ export const moduleFile = 'gdf-failover.tf';
 export const scriptFile = 'gdf-deploy.sh';
 export const attributesFile = '.gitattributes';
 
-/** A parameter of every template. It tells Terraform whether a stack runs the template of the export. */
+/** A parameter in every template. Terraform uses it to detect whether a stack is running the exported template. */
 export const revisionParameter = 'Revision';
 
-/** Paths are relative to the export. The next export deletes these files, so no path can lead out of its folder. */
+/**
+ * Paths are relative to the export folder. The next export deletes these files, so a path must not escape the folder.
+ */
 const ExportedStack = z.object({
   name: z.string(),
   region: z.string(),
   template: z.string().regex(/^templates\/[\w-]+\.json$/),
-  /** The path of each is also its key in the bucket. */
+  /** Each path is also the object key in the bucket. */
   functions: z.array(z.string().regex(/^functions\/[0-9a-f]+\.zip$/)),
-  /** The stacks that must be deployed first. They come earlier in the list. */
+  /** The stacks that must be deployed first. They appear earlier in the list. */
   after: z.array(z.string()),
 });
 export type ExportedStack = z.infer<typeof ExportedStack>;
 
 const Index = z.object({ stacks: z.array(ExportedStack), configuration: z.unknown() });
 
-/** What an export holds, and the configuration from which it was made. */
+/** The contents of an export and the configuration that it was generated from. */
 export type Index = z.infer<typeof Index>;
 
-/** The index of the export in a folder. Undefined if there is none, or no valid one. */
+/** Reads the export index in a folder. Undefined if it is missing or invalid. */
 export const readIndex = (folder: string): Index | undefined => {
   try {
     return Index.parse(JSON.parse(readFileSync(path.join(folder, indexFile), 'utf8')));

@@ -15,16 +15,19 @@ import { changesIn, droppedFrom, refuseOtherDeployment, writeExport } from './wr
 type Export = Pick<ChangeOptions, 'config' | 'deployment' | 'dryRun' | 'output'> & { readonly to: string };
 
 const onDropped = (names: readonly string[]): string =>
-  `These lose their protection if you deploy this export in place of the last one: ${names.join(', ')}. A second configuration needs a name and a folder of its own.`;
+  `If you deploy this export in place of the previous one, the following will no longer be protected: ${names.join(', ')}. A second configuration needs its own name and folder.`;
 
-/** A warning if `compact` is not as in the folder's last export. Terraform's plan would show only a changed template. */
+/**
+ * Returns a warning if `compact` has changed since the folder's last export. Terraform's plan would show only a changed
+ * template.
+ */
 export const onOtherLayout = (folder: string, { compact = false }: Config): string | undefined => {
   const earlier = readIndex(folder);
   if (!earlier || Boolean(Object(earlier.configuration).compact) === compact) return undefined;
-  return `The last export had compact ${compact ? 'off' : 'on'}. If you deploy this one in its place, the functions' logs are deleted, and many functions get another role. Read docs/change.md#turn-compact-on-or-off first.`;
+  return `The previous export had compact ${compact ? 'off' : 'on'}. If you deploy this export in its place, the function logs will be deleted and many functions will get a different role. Read docs/change.md#turn-compact-on-or-off first.`;
 };
 
-/** Writes everything that deploys a configuration into a folder. Calls no AWS API. Throws `UsageError`. */
+/** Writes everything needed to deploy a configuration to a folder. Does not call AWS. Throws `UsageError`. */
 export const exportStacks = async ({ to, dryRun, output, ...choice }: Export): Promise<void> => {
   if (to === '') throw new UsageError('--to: expected a folder, such as infra/failover');
   const config = await chosenConfig(choice);
@@ -48,15 +51,15 @@ export const exportStacks = async ({ to, dryRun, output, ...choice }: Export): P
       ...write.map((file) => `Would write ${file}`),
       ...remove.map((file) => `Would remove ${file}`),
     );
-  const removed = remove.length > 0 ? `, and removed ${remove.length} of the last export` : '';
-  // Terraform takes a source for a folder only if it begins with a dot.
+  const removed = remove.length > 0 ? ` and removed ${remove.length} from the previous export` : '';
+  // Terraform treats a source as a local folder only if it begins with a dot.
   const source = `./${path.relative('', to).replaceAll(path.sep, '/')}`.replace(/^\.\/(?=\.\.)/, '');
   terminal.print(
     write.length + remove.length > 0
       ? `Wrote ${write.length} of ${files.size} files to ${to}${removed}.`
       : `${to} is up to date.`,
     '',
-    'Stacks, in the order of their deployment:',
+    'Stacks, in deployment order:',
     ...stacks.map((name) => `  ${name}`),
     '',
     'To deploy with Terraform or OpenTofu, add this to your root module:',

@@ -1,13 +1,16 @@
 import { type Deployment, namesIn } from '../../functions/contract/deployment.ts';
 import { type ExportedStack, indexFile, revisionParameter, scriptFile } from './export-index.ts';
 
-/** A module for Terraform and OpenTofu, without variables: a bucket per Region, and each stack with its files. Pure. */
+/**
+ * Generates a Terraform and OpenTofu module with one bucket per Region and each stack with its files. The module has no
+ * variables. Pure.
+ */
 export const terraformModule = (deployment: Deployment, stacks: readonly ExportedStack[]): string =>
   [
     common(deployment),
     ...stacks.map(stackBlock),
     `output "stacks" {
-  description = "The outputs of each stack, by its name."
+  description = "The outputs of each stack, keyed by stack name."
   value = { for stack in [
 ${stacks.map(({ name }) => `    aws_cloudformation_stack.${name},`).join('\n')}
   ] : stack.name => stack.outputs }
@@ -18,7 +21,7 @@ ${stacks.map(({ name }) => `    aws_cloudformation_stack.${name},`).join('\n')}
 const common = (
   deployment: Deployment,
 ): string => `# Written by \`gdf export\`, which overwrites this file. To change anything, edit the configuration and export again.
-# Every apply calls all Regions, also with -target. While one is lost, deploy a stack with ${scriptFile}.
+# Every apply calls all Regions, even with -target. While a Region is down, deploy a stack with ${scriptFile}.
 
 terraform {
   required_providers {
@@ -45,13 +48,13 @@ resource "aws_s3_bucket" "code" {
   bucket   = "${namesIn(deployment).codeBucket(`\${each.key}`)}"
   tags     = try(local.export.configuration.tags, null)
 
-  # ${scriptFile} puts objects here that Terraform does not know.
+  # ${scriptFile} uploads objects that Terraform does not manage.
   force_destroy = true
 
   lifecycle {
     precondition {
       condition     = data.aws_caller_identity.current.account_id == "${deployment.account}"
-      error_message = "This export is for the account ${deployment.account}. Use credentials of that account."
+      error_message = "This export is for account ${deployment.account}. Use credentials for that account."
     }
   }
 }
@@ -63,14 +66,14 @@ resource "aws_s3_object" "function" {
   key      = each.value.path
   source   = "\${path.module}/\${each.value.path}"
 
-  # If an update fails, CloudFormation needs the old code to roll back. Terraform passes this setting on to the
-  # bucket, whose name is fixed. So it cannot replace a tainted bucket: untaint it.
+  # If an update fails, CloudFormation needs the old code to roll back. Terraform propagates this setting to the
+  # bucket, whose name is fixed, so it cannot replace a tainted bucket. Untaint the bucket instead.
   lifecycle {
     create_before_destroy = true
   }
 }
 
-# The hash in the key makes the stack change when its template does.
+# The hash in the key triggers a stack update when the template changes.
 resource "aws_s3_object" "template" {
   for_each = local.stacks
   region   = each.value.region
@@ -80,7 +83,7 @@ resource "aws_s3_object" "template" {
 }
 `;
 
-/** Each stack has a block of its own, because the instances of one block cannot depend on each other. */
+/** Each stack gets its own block, because instances of the same block cannot depend on each other. */
 const stackBlock = ({ name, region, after }: ExportedStack): string => {
   const earlier = ['aws_s3_object.function', ...after.map((stack) => `aws_cloudformation_stack.${stack}`)];
   return `resource "aws_cloudformation_stack" "${name}" {
@@ -90,7 +93,7 @@ const stackBlock = ({ name, region, after }: ExportedStack): string => {
   capabilities = ["CAPABILITY_NAMED_IAM"]
   depends_on   = [${earlier.join(', ')}]
 
-  # The provider keeps template_url even if the update rolls back. It reads parameters back, and so tries again.
+  # The provider keeps template_url even if the update rolls back. It does refresh parameters, which triggers a retry.
   parameters = { ${revisionParameter} = aws_s3_object.template["${name}"].key }
 
   # A stack that the CDK deployed has a service role, which cannot be removed.
@@ -98,7 +101,7 @@ const stackBlock = ({ name, region, after }: ExportedStack): string => {
     ignore_changes = [iam_role_arn]
   }
 
-  # Lambda may take 40 minutes to release a function's network interfaces, also in a rollback.
+  # Lambda can take 40 minutes to release a function's network interfaces, including during a rollback.
   timeouts {
     create = "2h"
     update = "2h"

@@ -17,14 +17,14 @@ import { worthShowing } from './worth-showing.ts';
 /** A run that is in progress or has ended. */
 export interface Run {
   readonly arn: string;
-  /** The name of the execution, which `gdf report --run` takes. */
+  /** The execution name, as accepted by `gdf report --run`. */
   readonly name: string;
   readonly region: Region;
   readonly startedAt: Date;
   readonly datastore: string | undefined;
-  /** What was requested, such as `switchover`, or `restore, dry run`. */
+  /** The kind of run that was requested, such as `switchover` or `restore, dry run`. */
   readonly asked: string;
-  /** `running`, or how the run ended. */
+  /** `running`, or the outcome of the run. */
   readonly outcome: string;
   readonly reason: string;
 }
@@ -33,16 +33,19 @@ const machines: readonly string[] = [names.stateMachine, names.gameDay, names.re
 
 interface Wanted {
   readonly limit: number;
-  /** The state machines. Default: all. */
+  /** The state machines to search. Defaults to all of them. */
   readonly wanted?: readonly string[] | undefined;
-  /** Leave out the runs that are not `worthShowing`. */
+  /** Omit the runs that `filterRelevantRuns` drops. */
   readonly isBrief?: boolean;
 }
 
-/** How many executions of a state machine are listed to find those that are worth showing. */
+/** The number of executions listed per state machine when searching for relevant runs. */
 const briefListing = 500;
 
-/** The newest runs of all Regions, newest first. `missing` lists the Regions that did not answer, with the reason. */
+/**
+ * Reads the latest runs in all Regions, most recent first. `missing` lists the Regions that did not respond, with the
+ * reason.
+ */
 export const readRuns = async (session: Session, wanted: Wanted) => {
   const read = await byRegion(session.config.regions, (region) =>
     askInTime(session, region, () => newestOf(session, region, wanted)),
@@ -56,7 +59,7 @@ export const readRuns = async (session: Session, wanted: Wanted) => {
 };
 
 /**
- * The newest runs of a Region. Only these are described, because runs at work share the quota of that call.
+ * Reads the latest runs in a Region. Only these are described, because runs in progress share the quota for that call.
  * https://docs.aws.amazon.com/step-functions/latest/dg/service-quotas.html
  */
 const newestOf = async (
@@ -86,7 +89,7 @@ const startOf = ({ startDate }: ExecutionListItem): number => startDate?.getTime
 const itemsOf = async (session: Session, workflow: Workflow, maxResults: number) => {
   const client = statesIn(session, workflow.region);
   const stateMachineArn = machineArn(session, workflow);
-  // The state machine is missing if the configuration has no game days or backed-up caches.
+  // The state machine does not exist if the configuration has no game days or backed-up caches.
   const listed = await unless(
     'StateMachineDoesNotExist',
     client.send(new ListExecutionsCommand({ stateMachineArn, maxResults })),

@@ -7,7 +7,10 @@ import { terminal } from '../terminal.ts';
 import { type Line, table, timeText } from '../text.ts';
 import { type Run, readRuns } from './read-runs.ts';
 
-/** Prints the newest runs of one datastore, or of all. Returns the exit status: 1 if a Region could not be read. */
+/**
+ * Prints the latest runs of one datastore or of all datastores. Returns the exit status, which is 1 if a Region could
+ * not be read.
+ */
 export const showHistory = async (
   connection: Connection,
   { name, limit, all }: { readonly name: string | undefined; readonly limit: number; readonly all?: true | undefined },
@@ -27,18 +30,20 @@ export const showHistory = async (
     terminal.say(`Older runs of ${subject} may be missing. To see more, add --limit 100.`);
   for (const [region, { outcome, detail }] of missing)
     terminal.say(
-      outcome === 'dark' ? `${region} does not answer: its runs are missing` : explain(detail, session.place(region)),
+      outcome === 'dark'
+        ? `${region} is not responding, so its runs are not shown`
+        : explain(detail, session.place(region)),
     );
   const listing = { subject, limit, found: runs.length, missing: missing.length, isBrief };
   if (!isJson) terminal.print(newestLine(shown, Date.now()) ?? whyNone(session, listing));
   return missing.length === 0 ? 0 : 1;
 };
 
-const leftOut = "To see gdf's dry runs and a game day's retries too, add --all.";
+const leftOut = "To include gdf's dry runs and game day retries, add --all.";
 
 const runLines = (runs: readonly Run[], now: number): readonly Line[] =>
   table(
-    ['STARTED', 'REGION', 'DATASTORE', 'KIND', 'OUTCOME', 'RUN', 'WHY'],
+    ['STARTED', 'REGION', 'DATASTORE', 'KIND', 'OUTCOME', 'RUN', 'REASON'],
     runs.map(({ startedAt, region, datastore = '', asked, outcome, name, reason }) => [
       timeText(startedAt, now),
       region,
@@ -50,17 +55,20 @@ const runLines = (runs: readonly Run[], now: number): readonly Line[] =>
     ]),
   );
 
-/** The first rows may have scrolled away. A run that stopped must not hide the failover that was at work beside it. */
+/**
+ * Repeats the latest run, because the first rows may have scrolled out of view. A held run must not hide a failover
+ * that ran at the same time.
+ */
 const newestLine = (runs: readonly Run[], now: number): Line | undefined => {
   const run = runs.find(({ outcome }) => outcome !== 'held' && outcome !== 'planned') ?? runs[0];
   if (!run) return undefined;
   const { asked, datastore, region, startedAt, outcome } = run;
-  const which = run === runs[0] ? 'Newest' : 'Newest, apart from held runs and dry runs';
+  const which = run === runs[0] ? 'Latest' : 'Latest, excluding held runs and dry runs';
   const what = `${asked}${datastore ? ` of ${datastore}` : ''} in ${region} at ${timeText(startedAt, now)}`;
   return { text: `${which}: ${what}: ${outcome}.`, style: 'strong' };
 };
 
-/** The workflows that act on a datastore, or on a cache under `backups`. */
+/** The workflows that act on a datastore or a backed-up cache. */
 const machinesOf = ({ config }: Session, subject: string): readonly string[] =>
   config.backups?.[subject] ? [names.restore] : [names.stateMachine, names.gameDay];
 
@@ -72,16 +80,16 @@ interface Listing {
   readonly isBrief?: boolean;
 }
 
-/** Why no run is shown. Pure. */
+/** Explains why no runs are shown. Pure. */
 export const whyNone = (
   { flags }: Pick<Session, 'flags'>,
   { subject, limit, found, missing, isBrief }: Listing,
 ): string => {
   if (found >= limit)
-    return `None of the newest runs is of ${subject}.${limit < 100 ? ' To see more, add --limit 100.' : ''}`;
-  if (missing > 0) return `No run was found in the Regions that answer.${isBrief ? ` ${leftOut}` : ''}`;
+    return `None of the latest runs belong to ${subject}.${limit < 100 ? ' To see more, add --limit 100.' : ''}`;
+  if (missing > 0) return `No runs were found in the Regions that responded.${isBrief ? ` ${leftOut}` : ''}`;
   const command = [`${gdf} report`, subject].filter(Boolean).join(' ');
   return isBrief
-    ? `No run was found. ${leftOut} For a run older than 90 days: ${command}${flags}`
-    : `No run was started in the last 90 days. For an older one: ${command}${flags}`;
+    ? `No runs were found. ${leftOut} For a run older than 90 days: ${command}${flags}`
+    : `No runs were started in the last 90 days. For an older run: ${command}${flags}`;
 };

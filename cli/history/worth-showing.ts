@@ -1,8 +1,8 @@
 import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
 
 /**
- * Leaves out the dry runs of gdf, and each attempt of a game day's move that the next attempt replaced. Such a move is
- * named `<game day>-<Region>-<attempt>`, and is started again only if it changed nothing. Pure.
+ * Filters out gdf's dry runs and any game day attempt that was superseded by a retry. Attempts are named
+ * `<game day>-<Region>-<attempt>` and are retried only if they changed nothing. Pure.
  */
 export const worthShowing = <Run extends { readonly name?: string | undefined }>(
   runs: readonly Run[],
@@ -11,7 +11,7 @@ export const worthShowing = <Run extends { readonly name?: string | undefined }>
   const all = new Set(runs.map(({ name }) => name));
   const isReplaced = (name: string): boolean => {
     const [, move, attempt] = new RegExp(`^(.+-${region})-(\\d+)$`).exec(name) ?? [];
-    // Step Functions takes 80 characters, so a long name has lost its beginning.
+    // Step Functions limits names to 80 characters, so a long name is truncated at the start.
     return move !== undefined && all.has(`${move}-${Number(attempt) + 1}`.slice(-80));
   };
   return runs.filter(({ name = '' }) => !isGdfDryRun(name) && !isReplaced(name));

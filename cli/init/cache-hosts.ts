@@ -2,13 +2,13 @@ import { normalizeHost } from '../../functions/shared/host.ts';
 import type { FoundRecord } from './find-record.ts';
 import type { Cluster } from './inventory.ts';
 
-/** A datastore or a cache under `backups`, by its name in the configuration. */
+/** A datastore or backed-up cache, with its name in the configuration. */
 export interface NamedCache {
   readonly name: string;
   readonly clusters: readonly Cluster[];
 }
 
-/** What is behind a host name. */
+/** The cache that a host name resolves to. */
 export interface CacheHost {
   readonly cache: string;
   readonly cluster: Cluster;
@@ -16,7 +16,10 @@ export interface CacheHost {
   readonly member: 'primary' | 'reader' | 'configuration';
 }
 
-/** Every endpoint of these caches, and every DNS record that leads to one, also through other records. Pure. */
+/**
+ * Maps every endpoint of these caches, and every DNS record that resolves to one directly or through other records.
+ * Pure.
+ */
 export const cacheHosts = (
   caches: readonly NamedCache[],
   records: readonly Pick<FoundRecord, 'record' | 'host'>[],
@@ -36,7 +39,7 @@ const endpointsOf = (cache: string, cluster: Cluster): readonly (readonly [strin
   const { ConfigurationEndpoint: configuration, NodeGroups: [shard] = [] } = cluster.group;
   const as = (member: CacheHost['member'], hosts: readonly (string | undefined)[]) =>
     hosts.flatMap((host) => (host ? [[normalizeHost(host), { cache, cluster, member }] as const] : []));
-  // A node's role changes, so its clients get the host that accepts writes.
+  // A node's role can change, so its clients are given the host that accepts writes.
   const writers = [configuration?.Address, shard?.PrimaryEndpoint?.Address, ...(cluster.nodeHosts ?? [])];
   return configuration
     ? as('configuration', writers)

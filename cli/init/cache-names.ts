@@ -2,7 +2,7 @@ import { areMistakable } from '../../functions/contract/backup-clusters.ts';
 import { maxIdLength } from '../../functions/contract/kinds.ts';
 import type { Cluster } from './inventory.ts';
 
-/** A cluster that `backups` can protect, with the name that it gets there. */
+/** A cluster that `backups` can protect, with the name that it would get in the configuration. */
 export interface Candidate {
   readonly name: string;
   readonly cluster: Cluster;
@@ -13,15 +13,15 @@ const longestName = 24;
 export const idOf = ({ group }: Cluster): string => group.ReplicationGroupId ?? '';
 
 /**
- * Names each cluster after its id. No name is that of a datastore, or begins with another one and a hyphen. Give it all
- * clusters of the account, so that a name does not depend on what people ask for. Pure.
+ * Derives a name for each cluster from its ID. A name never equals a datastore name, and never begins with another name
+ * plus a hyphen. Pass all clusters in the account, so that names do not depend on which caches the user selects. Pure.
  */
 export const named = (clusters: readonly Cluster[], datastores: readonly string[]): readonly Candidate[] => {
   const given = new Map<Cluster, string>();
   const { isFree, take } = freeNames(datastores);
   const stems = clusters.map((cluster) => ({ cluster, stem: stemOf(cluster), rank: rankOf(cluster) }));
   const byStem = Map.groupBy(stems, ({ stem }) => stem);
-  // The shortest id keeps its name, so that `catalog` does not yield to `catalog-staging`.
+  // The shortest ID is named first, so that `catalog` does not lose its name to `catalog-staging`.
   for (const { cluster, stem, rank } of stems.toSorted((a, b) => a.rank - b.rank || a.stem.length - b.stem.length)) {
     const hasTwin = byStem.get(stem)?.some((other) => other.cluster.region !== cluster.region && other.rank <= rank);
     const placed = joined(stem, `-${shortRegion(cluster.region)}`, longestName);
@@ -47,14 +47,17 @@ const freeNames = (datastores: readonly string[]): { isFree(name: string): boole
   };
 };
 
-/** `a`, `a-b` and `a-b-c` for `a-b-c`. */
+/** Returns `a`, `a-b` and `a-b-c` for `a-b-c`. */
 const prefixesOf = (name: string): readonly string[] =>
   name.split('-').map((_, index, words) => words.slice(0, index + 1).join('-'));
 
-/** Other kinds never change the name of a replication group, which an earlier release may have deployed. */
+/**
+ * Replication groups are named first, so that other cache types never change a name that an earlier release may have
+ * deployed.
+ */
 const rankOf = ({ kind }: Cluster): number => Number(kind !== undefined);
 
-/** The id for a restored cluster in another Region. It leaves room for the ending of its spare. Pure. */
+/** Generates the ID for a restored cluster in another Region, leaving room for the spare's suffix. Pure. */
 export const idAbroad = (cluster: Cluster, region: string | undefined, taken: ReadonlySet<string>): string => {
   const ending = `-${region === undefined ? 'away' : shortRegion(region)}`;
   return firstFree(
@@ -63,7 +66,10 @@ export const idAbroad = (cluster: Cluster, region: string | undefined, taken: Re
   );
 };
 
-/** The spare begins with the whole first id wherever ElastiCache has room for that, so one pattern matches both. Pure. */
+/**
+ * Generates a spare's ID. If the length limit allows, it begins with the whole first ID, so that one pattern matches
+ * both. Pure.
+ */
 export const spareOf = (id: string, taken: ReadonlySet<string>): string => {
   const hyphen = id.length === maxIdLength - 1 ? '' : '-';
   return firstFree(
@@ -76,11 +82,11 @@ export const spareOf = (id: string, taken: ReadonlySet<string>): string => {
 const shortRegion = (region: string): string =>
   region.replace(/-(north|south)(east|west)/, '-$1-$2').replace(/-(.)[a-z]*/g, '$1');
 
-/** The id without an ending that names its Region. */
+/** The cluster ID without its Region suffix. */
 const stemOf = (cluster: Cluster): string =>
   idOf(cluster).replace(new RegExp(`-(${cluster.region}|${shortRegion(cluster.region)})$`), '');
 
-/** Cuts the stem so that the ending fits, and leaves no hyphen at the cut. */
+/** Truncates the stem so that the suffix fits, and removes any hyphen left at the end of the stem. */
 const joined = (stem: string, ending: string, length: number): string =>
   `${stem.slice(0, length - ending.length).replace(/-+$/, '')}${ending}`;
 

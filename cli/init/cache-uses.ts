@@ -2,24 +2,33 @@ import type { ContainerDefinition } from '@aws-sdk/client-ecs';
 import { hostsIn, normalizeHost } from '../../functions/shared/host.ts';
 import { type CacheHost, portOf } from './cache-hosts.ts';
 
-/** How a task definition refers to the caches. No result holds a variable's value: that may be a password. */
+/**
+ * Finds references to the caches in a task definition. Results never include a variable's value, which could be a
+ * password.
+ */
 
-/** A host of a cache that is written into a container's definition. */
+/** A cache host that is hard-coded in a container definition. */
 export interface FixedHost {
   readonly host: CacheHost;
   readonly place: { readonly variable: string } | 'command' | 'entryPoint';
-  /** The parameter that can replace the whole value. Undefined if the value holds more than any parameter. */
+  /**
+   * The parameter that can replace the whole value. Undefined if the value contains more than any one parameter
+   * provides.
+   */
   readonly replacement: CacheHost['member'] | 'url' | 'address' | undefined;
 }
 
-/** One of our parameters in a container's `secrets`. */
+/** One of the failover's parameters, referenced in a container's `secrets`. */
 export interface ReadParameter {
   readonly variable: string;
-  /** Its name, and the last two parts of that. */
+  /** The parameter name. `cache` and `member` are its last two segments. */
   readonly parameter: string;
   readonly cache: string;
   readonly member: string;
-  /** Whether it names a version, another Region or another account, and so would not follow this Region's host. */
+  /**
+   * Whether the reference specifies a version, another Region or another account, in which case it would not track this
+   * Region's endpoint.
+   */
   readonly isPinned: boolean;
 }
 
@@ -29,7 +38,7 @@ export interface ContainerUses {
   readonly reads: readonly ReadParameter[];
 }
 
-/** What is searched for, and where the task runs. */
+/** The hosts to search for, and the account and Region in which the task runs. */
 export interface Searching {
   readonly hosts: ReadonlyMap<string, CacheHost>;
   readonly account: string;
@@ -64,7 +73,7 @@ const replacementFor = (
 ): FixedHost['replacement'] => {
   const text = normalizeHost(value).replace(`${name}.:`, `${name}:`);
   if (text === name) return member;
-  // `url` and `address` lead to the primary, and would move a reader's load there.
+  // `url` and `address` point to the primary, so they would move read traffic there.
   if (member === 'reader') return undefined;
   const port = portOf(cluster);
   if (text === `${name}:${port}`) return 'address';

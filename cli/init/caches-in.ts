@@ -2,7 +2,7 @@ import type { CacheCluster, CacheSubnetGroup, ReplicationGroup, ServerlessCache 
 import type { Region } from '../../functions/contract/region.ts';
 import type { Cluster, RegionEstate, SubnetGroup } from './inventory.ts';
 
-/** What ElastiCache lists in a Region. A list that could not be read is undefined. */
+/** The ElastiCache resources in a Region. A list is undefined if it could not be read. */
 interface Lists {
   readonly groups: readonly ReplicationGroup[];
   readonly nodes: readonly CacheCluster[] | undefined;
@@ -10,7 +10,7 @@ interface Lists {
   readonly networks: readonly CacheSubnetGroup[] | undefined;
 }
 
-/** Gives the three kinds of cache one form. Replication groups come first, and serverless caches last. Pure. */
+/** Normalises the three cache types into one shape. Replication groups come first and serverless caches last. Pure. */
 export const cachesIn = (region: Region, lists: Lists): Omit<RegionEstate, 'region' | 'globals'> => {
   const { groups, nodes = [], serverless = [], networks = [] } = lists;
   const lone = nodes.filter(({ ReplicationGroupId }) => !ReplicationGroupId);
@@ -56,7 +56,9 @@ const fromNode = (node: CacheCluster, networks: readonly CacheSubnetGroup[]): Om
   isClassic: !node.CacheSubnetGroupName && (node.CacheSecurityGroups ?? []).length > 0,
 });
 
-/** A serverless cache shows no VPC. A subnet group that has one of its subnets does. */
+/**
+ * The API does not return a serverless cache's VPC, so it is taken from a subnet group that shares one of its subnets.
+ */
 const fromServerless = (cache: ServerlessCache, networks: readonly CacheSubnetGroup[]): Omit<Cluster, 'region'> => {
   const { SubnetIds: subnets = [], SecurityGroupIds: securityGroups = [] } = cache;
   const around = networks.map(subnetsOf).find((group) => group.subnets.some((subnet) => subnets.includes(subnet)));
@@ -66,7 +68,7 @@ const fromServerless = (cache: ServerlessCache, networks: readonly CacheSubnetGr
       ReplicationGroupId: cache.ServerlessCacheName,
       ARN: cache.ARN,
       Description: cache.Description,
-      // The API's documents have the states in capitals, and recorded answers in lower case.
+      // The API reference shows the status in capitals, but recorded responses have it in lowercase.
       Status: cache.Status?.toLowerCase(),
       NetworkType: cache.NetworkType,
       TransitEncryptionEnabled: true,
@@ -81,7 +83,7 @@ const fromServerless = (cache: ServerlessCache, networks: readonly CacheSubnetGr
   };
 };
 
-/** The ARN of the customer's key. The API's documents say that the answer has its id. */
+/** Returns the ARN of the customer managed key. According to the API reference, the response contains the key ID. */
 const ownKeyOf = ({ KmsKeyId: key, StorageEncryptionType, ARN }: ServerlessCache): string | undefined => {
   if (!key || StorageEncryptionType === 'sse-elasticache') return undefined;
   const [, partition, , region, account] = ARN?.split(':') ?? [];

@@ -15,26 +15,26 @@ interface FoundInAccount {
   readonly records: readonly FoundRecord[];
   readonly caches?: readonly Surveyed[];
   readonly estates?: readonly RegionEstate[];
-  /** Whether the rules of every security group could be judged. */
+  /** Whether the rules of every security group could be evaluated. */
   readonly areRulesKnown?: boolean;
 }
 
-/** One line for each setting that AWS did not dictate, with the reason for its value. Pure. */
+/** Explains each setting that gdf chose instead of reading it from AWS, one per line. Pure. */
 export const choicesIn = (config: ConfigInput, account: FoundInAccount): readonly string[] => [
   ...(config.backups && account.found.length === 0 ? [] : onDatastores(config, account)),
   ...(account.caches ?? []).flatMap((cache) => onCache(cache, config, account).map((line) => `${cache.name}.${line}`)),
   ...(config.backups
     ? [
-        "every: '1d' and keep: 2, so a restore loses up to a day of writes, and goes back about two days. Sessions that last less than a day may all have expired by then, and a queue's finished jobs run again",
+        "every: '1d' and keep: 2, so a restore loses up to a day of writes and can go back about two days. Restored sessions that last less than a day may all have expired, and completed jobs in a queue will run again",
       ]
     : []),
   config.fewerWakes
-    ? "fewerWakes: 'grouped' and wakeOnCompositeAlarms: false, so that a pager wakes you less often"
-    : 'fewerWakes and wakeOnCompositeAlarms: not set, because a configuration is deployed already. They change what wakes you',
+    ? "fewerWakes: 'grouped' and wakeOnCompositeAlarms: false, so that your pager opens fewer incidents"
+    : 'fewerWakes and wakeOnCompositeAlarms: not set, because a configuration is already deployed. They change which pages open an incident',
   config.compact
     ? 'compact: true, so that there are half as many roles to review'
-    : "compact: not set, because a configuration is deployed already. Keep what that one says: a change deletes the functions' logs",
-  `network: the functions run in the caches' own subnets and security groups${account.areRulesKnown ? '' : ". gdf could not check every group. Each must allow the cache's port from itself (ingress) and to itself (egress); a cache's group often has no egress rule"}`,
+    : 'compact: not set, because a configuration is already deployed. Keep the deployed value, because changing it deletes the function logs',
+  `network: the functions run in the same subnets and security groups as the caches${account.areRulesKnown ? '' : '. gdf could not check every group. Each group must allow the cache port from itself (ingress) and to itself (egress). Cache security groups often lack the egress rule'}`,
 ];
 
 const onDatastores = (
@@ -43,24 +43,24 @@ const onDatastores = (
 ): readonly string[] => [
   witness === undefined
     ? `witness: none, because ${whyNoWitness(regions)}`
-    : `witness: ${witness}, which has no member and accepts these credentials. It gets a small stack`,
+    : `witness: ${witness}, which has no members and accepts these credentials. A small stack is deployed there`,
   ...Object.entries(datastores).flatMap(([name, { globalReplicationGroupId, preference, access, functionMemory }]) => {
     const clusters = clustersOf(found, globalReplicationGroupId);
     return [
-      `preference: ${preference?.join(', ')}; the present primary comes last`,
+      `preference: ${preference?.join(', ')}; the current primary comes last`,
       ...onLogin(access.auth),
       ...(functionMemory ? [`functionMemory: ${functionMemory} MB, to read ${shardsOf(clusters)} shards in time`] : []),
       ...onRecords(chooseRecord(clusters, records)).map((line) => `dns: ${line}`),
     ].map((line) => `${name}.${line}`);
   }),
-  "policy: 'approve', so that you are asked before each promotion",
-  "profile: 'fast', so that the caches are checked every 10 s. 'economy' checks every 60 s, and costs less",
+  "policy: 'approve', so that each promotion requires your approval",
+  "profile: 'fast', so that the caches are checked every 10 s. 'economy' checks every 60 s and costs less",
   Object.values(datastores).some(({ announcePrimary }) => announcePrimary)
-    ? "announcePrimary: true, so that the key failover:primary in each cache names the primary's Region"
-    : 'announcePrimary: not set, because a configuration is deployed already. Turn it on once every Region runs this version',
+    ? 'announcePrimary: true, so that the failover:primary key in each cache identifies the primary Region'
+    : 'announcePrimary: not set, because a configuration is already deployed. Turn it on after every Region runs this version',
   approveInConsole
-    ? 'approveInConsole: true, so that you can approve without a shell. Whoever may start every workflow of the account can then approve too'
-    : 'approveInConsole: not set, because a configuration is deployed already. SECURITY.md says who could approve with it',
+    ? 'approveInConsole: true, so that you can approve without a shell. Anyone with permission to start all workflows in the account can then also approve'
+    : 'approveInConsole: not set, because a configuration is already deployed. See SECURITY.md for who would be able to approve',
 ];
 
 const onCache = (
@@ -73,20 +73,21 @@ const onCache = (
   const spare = restore?.[cluster.region]?.spare ?? '';
   const own = ownSettings(cache);
   const lacking = [
-    own.parameterGroup && !abroad.parameterGroup && `a parameter group like ${own.parameterGroup}`,
-    own.userGroup && !abroad.userGroup && `a user group with the users of ${own.userGroup}`,
-    own.kmsKey && !abroad.kmsKey && 'a KMS key, as at home',
+    own.parameterGroup && !abroad.parameterGroup && `a parameter group equivalent to ${own.parameterGroup}`,
+    own.userGroup && !abroad.userGroup && `a user group with the same users as ${own.userGroup}`,
+    own.kmsKey && !abroad.kmsKey && 'a KMS key, as in the home Region',
   ].filter(Boolean);
   const { reasons } = networkAbroad(cache, estates);
   return [
-    cluster.kind === 'node' && "kind: 'node', so a restore makes a replication group of one node, with another host",
+    cluster.kind === 'node' &&
+      "kind: 'node', so a restore creates a single-node replication group with a different endpoint",
     cluster.vpc !== '' &&
       cluster.securityGroups.length === 0 &&
-      `restore.${cluster.region}: the cache shows no security group, so fill in the default group of ${cluster.vpc}`,
+      `restore.${cluster.region}: the cache does not report a security group, so fill in the default security group of ${cluster.vpc}`,
     away && `restore.${away}: ${reasons.join('; ')}`,
-    away && lacking.length > 0 && `restore.${away}: create or name ${lacking.join(', and ')}`,
+    away && lacking.length > 0 && `restore.${away}: create or specify ${lacking.join(', and ')}`,
     !spare.startsWith(idOf(cluster)) &&
-      `restore.${cluster.region}.spare: ${spare}, because the first id leaves no room. Your policies must match both ids`,
+      `restore.${cluster.region}.spare: ${spare}, because the first ID is too long for a suffix. Your policies must match both IDs`,
     ...onLogin(access?.auth),
     functionMemory && `functionMemory: ${functionMemory} MB, to read ${shardsOf([cluster])} shards in time`,
     ...onRecords(chooseRecord([cluster], records)).map((line) => `dns: ${line}`),
@@ -97,50 +98,52 @@ const onLogin = (auth: ConfigInput['datastores'][string]['access']['auth'] = 'no
   if (auth === 'none') return [];
   return 'iam' in auth
     ? [
-        'access: IAM, because no user of the cache has a password. The user needs the commands in docs/deploy.md#permissions-in-the-cache',
+        'access: IAM, because none of the cache users has a password. The user must be allowed to run the commands in docs/deploy.md#permissions-in-the-cache',
       ]
-    : ['access: the cache needs a login. Keep it in Secrets Manager in each Region, and fill in the ARNs'];
+    : [
+        'access: the cache requires authentication. Store the credentials in Secrets Manager in each Region and fill in the ARNs',
+      ];
 };
 
-/** Settings that gdf cannot find in the account, and that most users want. */
+/** Lists settings that most users want but that gdf cannot derive from the account. */
 export const worthAdding = ({ datastores, backups }: ConfigInput): readonly string[] => [
   'runbook: the URL of your copy of the runbook. Every page and alarm links to it',
   ...(Object.keys(datastores).length > 0
     ? [
-        'clientAlarms, in each datastore: an alarm of your application. It is a second way to confirm an outage, which automatic failover needs',
+        'clientAlarms, in each datastore: an alarm on your application. It provides the second confirmation of an outage that automatic failover requires',
       ]
     : []),
   ...(backups
-    ? ['testSchedule, under restore: only a test proves that a restore works. AWS bills the cluster of each test']
+    ? ['testSchedule, under restore: only a test proves that a restore works. AWS charges for each test cluster']
     : []),
-  'dashboard: true, for a CloudWatch dashboard of each Region',
+  'dashboard: true, for a CloudWatch dashboard in each Region',
 ];
 
 const whyNoWitness = (regions: readonly string[]): string =>
   partitionFilledBy(regions)
-    ? "this partition has no third Region. So automation cannot be 'auto'"
-    : 'no Region without members answered. Name one that your account may use';
+    ? "this partition has no third Region, so automation cannot be 'auto'"
+    : 'none of the Regions without members responded. Specify one that your account can use';
 
 const onRecords = ({ taken, undecided, leftOut }: RecordChoice): readonly string[] => [
   taken
-    ? `${named(taken)}, the only plain CNAME of the primary that was found${onTtl(taken)}`
+    ? `${named(taken)}, the only simple CNAME record found that points to the primary${onTtl(taken)}`
     : undecided.length > 0
       ? `'none', because several records point to the primary: ${undecided.map(named).join(', ')}`
-      : "'none', because no plain CNAME of the primary was found. Clients must read the parameter",
-  ...leftOut.map((record) => `${named(record)} is left out: ${record.why}`),
+      : "'none', because no simple CNAME record that points to the primary was found. Clients must read the parameter",
+  ...leftOut.map((record) => `${named(record)} is not used: ${record.why}`),
 ];
 
-/** A failover keeps the TTL of a record that exists, unless it is too long. */
+/** A failover preserves the TTL of an existing DNS record, unless the TTL is too long. */
 const onTtl = ({ ttl }: FoundRecord): string => {
   if (ttl <= shortTtl) return '';
   return isTooLong({ ttl })
-    ? `. Its TTL of ${ttl} s becomes ${shortTtl} s once you have deployed`
-    : `. It keeps its TTL, so clients follow a failover up to ${ttl} s late: lower the TTL to ${shortTtl} s in Route 53`;
+    ? `. Its TTL of ${ttl} s changes to ${shortTtl} s after you deploy`
+    : `. Its TTL is not changed, so clients can take up to ${ttl} s to follow a failover. Lower the TTL to ${shortTtl} s in Route 53`;
 };
 
 const named = ({ record, zone }: FoundRecord): string => `${record} in zone ${zone}`;
 
-/** The settings that only the user can decide, although the configuration is valid as it is. Pure. */
+/** Lists the settings that only the user can decide. The configuration is valid without them. Pure. */
 export const openChoicesIn = (
   { datastores }: ConfigInput,
   { found, records, caches = [], isAllDnsRead }: FoundInAccount & { readonly isAllDnsRead: boolean },
@@ -155,7 +158,7 @@ export const openChoicesIn = (
     const { taken, undecided } = chooseRecord(clusters, records);
     return taken || (undecided.length === 0 && isAllDnsRead)
       ? []
-      : [`${path}.dns: if writers use a DNS record, put its { zone, record } in place of 'none'`];
+      : [`${path}.dns: if writers use a DNS record, replace 'none' with its { zone, record }`];
   });
 
 const clustersOf = (found: readonly Found[], id: string): Found['clusters'] =>

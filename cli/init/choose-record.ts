@@ -1,17 +1,17 @@
 import type { FoundRecord } from './find-record.ts';
 import type { Cluster } from './inventory.ts';
 
-/** The record that a failover shall move, and what became of the others that lead to a member. */
+/** The DNS record that a failover will update, and the other records that point to a member. */
 export interface RecordChoice {
   readonly taken: FoundRecord | undefined;
-  /** Records of which any may be the one that writers use. Only the user knows which. */
+  /** Records that writers might be using. Only the user knows which one is right. */
   readonly undecided: readonly FoundRecord[];
   readonly leftOut: readonly (FoundRecord & { readonly why: string })[];
 }
 
 /**
- * Takes a record only if it is the one record that works for writers now: a plain CNAME of the primary's endpoint. The
- * first cluster is the primary. Pure.
+ * Selects a DNS record only if it is the only one that currently works for writers: a simple CNAME to the primary's
+ * endpoint. The first cluster is the primary. Pure.
  */
 export const chooseRecord = (clusters: readonly Cluster[], records: readonly FoundRecord[]): RecordChoice => {
   const judged = records.flatMap((record) => {
@@ -30,8 +30,8 @@ const objectionTo = (
   { host, isRouted }: FoundRecord,
   { cluster, isPrimary }: { readonly cluster: Cluster; readonly isPrimary: boolean },
 ): string | undefined => {
-  if (isRouted) return `it points to ${cluster.region} by a routing policy, which a failover cannot change`;
-  if (host !== writerOf(cluster)) return `it points to the readers' endpoint in ${cluster.region}`;
+  if (isRouted) return `it points to ${cluster.region} through a routing policy, which a failover cannot update`;
+  if (host !== writerOf(cluster)) return `it points to the reader endpoint in ${cluster.region}`;
   return isPrimary ? undefined : `it points to the secondary in ${cluster.region}`;
 };
 

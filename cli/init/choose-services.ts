@@ -4,14 +4,16 @@ import { membersWithHost } from '../../functions/restart/task-definition.ts';
 import type { ContainerUses } from './cache-uses.ts';
 import type { FoundService } from './read-services.ts';
 
-/** A service that uses a cache. Its containers hold only what concerns that cache. */
+/** A service that uses a cache. Its containers include only the references to that cache. */
 export interface CacheClient extends FoundService {
   readonly cache: string;
-  /** Why `ecsServices` does not list it, with the remedy. Undefined if it does. */
+  /** The reason why the service is not added to `ecsServices`, and how to fix it. Undefined if it is added. */
   readonly whyUnlisted?: string | undefined;
 }
 
-/** The services that use each cache of a configuration, and whether they can be restarted for it. Pure. */
+/**
+ * Finds the services that use each configured cache, and whether they can be restarted when its endpoint changes. Pure.
+ */
 export const chooseServices = (services: readonly FoundService[], config: ConfigInput): readonly CacheClient[] => {
   const caches = Object.entries({ ...config.datastores, ...config.backups });
   const clients = services
@@ -24,11 +26,11 @@ export const chooseServices = (services: readonly FoundService[], config: Config
       }),
     );
   const kept = withinLimit(clients.filter(({ whyUnlisted }) => whyUnlisted === undefined));
-  const tooMany = `a configuration can list ${maxServices} services in a Region. See docs/restart.md#limits`;
+  const tooMany = `a configuration can list at most ${maxServices} services per Region. See docs/restart.md#limits`;
   return clients.map((each) => (each.whyUnlisted || kept.has(each) ? each : { ...each, whyUnlisted: tooMany }));
 };
 
-/** The configuration with `ecsServices` in each cache that has any. Pure. */
+/** Adds `ecsServices` to each cache in the configuration that has eligible services. Pure. */
 export const withServices = (config: ConfigInput, clients: readonly CacheClient[]): ConfigInput => {
   const added = <Cache extends object>(caches: Readonly<Record<string, Cache>>): Record<string, Cache> =>
     Object.fromEntries(
@@ -44,11 +46,11 @@ export const withServices = (config: ConfigInput, clients: readonly CacheClient[
   return { ...config, datastores: added(config.datastores), ...(config.backups && { backups: added(config.backups) }) };
 };
 
-/** Whether a service gets its host from its own Region's parameter already. Pure. */
+/** Whether a service already reads its host from a parameter in its own Region. Pure. */
 export const readsHost = ({ containers }: CacheClient): boolean =>
   containers.some(({ reads }) => reads.some(({ member, isPinned }) => withHost.includes(member) && !isPinned));
 
-/** The parameters that hold a host. `endpoint` is the JSON one. */
+/** The parameters that contain a host. `endpoint` is the JSON parameter. */
 const withHost: readonly string[] = ['endpoint', ...membersWithHost];
 
 const about = (cache: string, { container, fixed, reads }: ContainerUses): ContainerUses => ({
@@ -64,17 +66,17 @@ const objectionTo = (client: CacheClient, regions: readonly string[]): string | 
   const { region, cluster, service, controller, hasShortArn, containers } = client;
   const writers = containers.flatMap(({ fixed }) => fixed).filter(({ host }) => host.member !== 'reader');
   if (!regions.includes(region))
-    return `only ${regions.join(' and ')} publish the host of this cache. Run the service there, or see docs/clients.md`;
+    return `only ${regions.join(' and ')} publish the endpoint of this cache. Run the service there, or see docs/clients.md`;
   if (new Set(writers.map(({ host }) => host.cluster.region)).size > 1 && !readsHost(client))
-    return 'it has the endpoints of several members, so it probably chooses the primary itself. If not, list it: see docs/restart.md';
+    return 'it has the endpoints of several members, so it probably chooses the primary itself. If not, add it manually: see docs/restart.md';
   if (controller !== 'ECS')
-    return `ECS cannot force a deployment under the controller ${controller}. Change the controller to ECS, or see docs/clients.md`;
+    return `ECS cannot force a deployment with the ${controller} deployment controller. Change the controller to ECS, or see docs/clients.md`;
   if (hasShortArn)
-    return 'its ARN has the old format without the cluster, which the permission for the restart would not match. Migrate it to the long ARN format, then list it';
+    return 'it uses the old ARN format without the cluster name, which the restart permission would not match. Migrate it to the long ARN format, and then add it';
   return EcsService.safeParse({ cluster, service }).success ? undefined : 'ecsServices does not accept this name';
 };
 
-/** A service with several caches counts once. Those that read a parameter already come first. */
+/** A service that uses several caches counts once. Services that already read a parameter take priority. */
 const withinLimit = (clients: readonly CacheClient[]): ReadonlySet<CacheClient> => {
   const readyFirst = clients.toSorted((a, b) => Number(readsHost(b)) - Number(readsHost(a)));
   return new Set(

@@ -13,7 +13,10 @@ import type { Vpcs } from './read-vpcs.ts';
 export type Backups = NonNullable<ConfigInput['backups']>;
 type CacheInput = Backups[string];
 
-/** Stands for a second Region that nobody has named. It differs from other placeholders, so an editor can replace all. */
+/**
+ * The placeholder for a recovery Region that was not specified. It differs from the other placeholders so that it can
+ * be replaced globally in an editor.
+ */
 export const regionToFillIn = `${toFillIn} REGION`;
 
 interface Account {
@@ -22,7 +25,10 @@ interface Account {
   readonly vpcs?: Vpcs;
 }
 
-/** The entries under `backups`, before they are validated. No new id is one that its Region has or gets. Pure. */
+/**
+ * Builds the `backups` entries, without validating them. New IDs never collide with an existing or planned ID in their
+ * Region. Pure.
+ */
 export const composeBackups = (caches: readonly Surveyed[], { estates, records, vpcs }: Account): Backups => {
   const taken = new Map(estates.map((estate) => [estate.region, idsOf(estate)]));
   const newId = (region: string, choose: (ids: ReadonlySet<string>) => string): string => {
@@ -66,7 +72,7 @@ export const composeBackups = (caches: readonly Surveyed[], { estates, records, 
 
 type Settings = Surveyed['abroad'];
 
-/** What a restored cluster has only if the configuration names it. */
+/** The settings that a restored cluster gets only if the configuration specifies them. */
 export const ownSettings = ({ cluster: { parameterGroup, group } }: Pick<Surveyed, 'cluster'>): Settings => ({
   parameterGroup,
   userGroup: group.UserGroupIds?.[0],

@@ -10,15 +10,15 @@ import { loginOf } from './login.ts';
 
 type DatastoreInput = ConfigInput['datastores'][string];
 
-/** A Global Datastore and the clusters of its members. The cluster of the primary is the first. */
+/** A Global Datastore and its member clusters, primary first. */
 export interface Found {
   readonly id: string;
   readonly clusters: readonly Cluster[];
 }
 
 /**
- * The Global Datastores of an account that have a standby. Every member Region reports them, but each is returned once.
- * A member whose Region could not be read has only its id.
+ * Lists the account's Global Datastores that have a standby. Every member Region reports them, so duplicates are
+ * removed. If a member's Region could not be read, only the member's ID is known.
  */
 export const foundIn = (estates: readonly RegionEstate[]): readonly Found[] => {
   const globals = new Map(
@@ -44,36 +44,39 @@ export const foundIn = (estates: readonly RegionEstate[]): readonly Found[] => {
   });
 };
 
-/** All members have as many shards, but a member that could not be read shows none. */
+/** All members have the same number of shards, but a member that could not be read reports none. */
 export const shardsOf = (clusters: readonly Cluster[]): number =>
   Math.max(...clusters.map(({ group }) => group.NodeGroups?.length ?? 0));
 
-/** The setting `clusterMode` of a cache that has cluster mode. A member that could not be read shows no mode. */
+/**
+ * Returns the `clusterMode` setting for a cache in cluster mode. A member that could not be read does not report its
+ * mode.
+ */
 export const clusterModeOf = (clusters: readonly Cluster[]): Pick<DatastoreInput, 'clusterMode'> =>
   clusters.some(({ group }) => group.ClusterEnabled) ? { clusterMode: true } : {};
 
 export const regionsOf = (found: readonly Found[]): string[] =>
   [...new Set(found.flatMap(({ clusters }) => clusters.map(({ region }) => region)))].sort();
 
-/** The TTL that a record of the primary should have, in seconds. */
+/** The recommended TTL for the primary's DNS record, in seconds. */
 export const shortTtl = 5;
 
 interface Surroundings {
   readonly name?: string | undefined;
-  /** Every Global Datastore of the account. Their names must differ, also between deployments. */
+  /** All Global Datastores in the account. Their names must be unique, even across deployments. */
   readonly all?: readonly Found[];
   readonly account: string;
   readonly records: readonly FoundRecord[];
-  /** The users of each member's user group, if they could be read. */
+  /** The users in each member's user group, if they could be read. */
   readonly users?: ReadonlyMap<Cluster, readonly User[] | undefined>;
-  /** The Regions that listed their caches. Others may be disabled, or denied by a policy. */
+  /** The Regions whose caches could be listed. Other Regions may be disabled or denied by a policy. */
   readonly answering?: readonly string[];
-  /** Whether this deployment exists already. */
+  /** Whether this deployment already exists. */
   readonly isDeployed?: boolean;
   readonly backups?: NonNullable<ConfigInput['backups']>;
 }
 
-/** The configuration for these Global Datastores and `backups`, before it is validated. Pure. */
+/** Builds the configuration for these Global Datastores and `backups`, without validating it. Pure. */
 export const composeConfig = (
   found: readonly Found[],
   {
@@ -89,12 +92,12 @@ export const composeConfig = (
 ): ConfigInput => {
   const backedUp = Object.values(backups).flatMap(({ replicationGroups }) => Object.keys(replicationGroups));
   const regions = [...new Set([...regionsOf(found), ...backedUp])];
-  // Only a failover asks a witness, or for approval.
+  // Only failovers use a witness or request approval.
   const failsOver = found.length > 0;
   const witness = failsOver && witnessAmong(answering.filter((region) => !regions.includes(region)));
-  // Deployed Regions may run a release that does not keep the key, and their owner has not asked for a new key.
+  // A deployed Region may run a release that does not maintain the key, and its owner has not asked for a new key.
   const announcing = isDeployed ? {} : { announcePrimary: true };
-  // Nor has the owner asked to change who is woken, or who may approve.
+  // The owner of an existing deployment has not asked to change who is paged or who can approve.
   const onCall = isDeployed
     ? {}
     : { wakeOnCompositeAlarms: false, fewerWakes: 'grouped' as const, ...(failsOver && { approveInConsole: true }) };
@@ -105,7 +108,7 @@ export const composeConfig = (
     ...(witness && { witness }),
     pageTo: [],
     ...onCall,
-    // It would delete the logs and roles of a deployment that lacks it.
+    // Enabling it on an existing deployment would delete that deployment's logs and roles.
     ...(!isDeployed && { compact: true }),
     datastores: Object.fromEntries(
       found.map((each) => [uniqueName(each, all), { ...datastoreOf(each, { records, users }), ...announcing }]),
@@ -114,30 +117,30 @@ export const composeConfig = (
   };
 };
 
-/** The name is the id without the prefix that AWS adds, such as `ldgnf-` in `ldgnf-sessions`. */
+/** The name is the ID without the prefix that AWS adds, such as `ldgnf-` in `ldgnf-sessions`. */
 const nameOf = ({ id }: Found): string => id.replace(/^[a-z]{5}-/, '').toLowerCase();
 
-/** Datastores that were created in different Regions may differ in that prefix only. Then it stays. */
+/** Keeps the prefix if it is the only difference between datastores that were created in different Regions. */
 export const uniqueName = (one: Found, all: readonly Found[]): string =>
   all.some((other) => other !== one && nameOf(other) === nameOf(one)) ? one.id.toLowerCase() : nameOf(one);
 
-/** A common Region, if there is one. */
+/** Prefers a widely used Region. */
 const witnessAmong = (regions: readonly string[]): string | undefined =>
   ['us-east-2', 'eu-west-1', 'us-west-2'].find((region) => regions.includes(region)) ?? regions[0];
 
 export const orToFillIn = (ids: readonly string[]): string[] => (ids.length > 0 ? [...ids] : [toFillIn]);
 
-/** The functions run in a cluster's own network, or in as much of it as Lambda takes. */
+/** The functions run in the cluster's network, truncated to Lambda's limits on subnets and security groups. */
 export const functionsNetwork = ({ vpc, subnets, securityGroups }: Network): DatastoreInput['network'][string] => ({
   vpc: vpc || toFillIn,
   subnets: orToFillIn(subnets.slice(0, mostOfAFunction.subnets)),
   securityGroups: orToFillIn(securityGroups.slice(0, mostOfAFunction.securityGroups)),
 });
 
-/** The setting `dns` for a cache. Its first cluster is the one that takes writes. */
+/** Builds the `dns` setting for a cache. The first cluster is the one that accepts writes. */
 export const dnsOf = (clusters: readonly Cluster[], records: readonly FoundRecord[]): DatastoreInput['dns'] => {
   const { taken } = chooseRecord(clusters, records);
-  // Route 53 takes a TTL of 0, and the configuration does not.
+  // Route 53 accepts a TTL of 0, but the configuration does not.
   return taken ? { zone: taken.zone, record: taken.record, ttl: Math.max(1, Math.min(taken.ttl, shortTtl)) } : 'none';
 };
 

@@ -4,13 +4,16 @@ import { toFillIn } from '../../functions/contract/placeholders.ts';
 import { gdf } from '../programs.ts';
 import { regionToFillIn } from './compose-backups.ts';
 
-/** What makes a configuration invalid. Its placeholders take one line, because the file shows each of them. Pure. */
+/**
+ * Lists the problems that make a configuration invalid. All placeholders share one line, because they are easy to find
+ * in the file. Pure.
+ */
 export const problemsOf = (config: ConfigInput): readonly string[] => {
   const open = Object.entries(config.backups ?? {}).filter(([, cache]) => regionToFillIn in cache.replicationGroups);
   if (open.length > 0)
     return [
-      `no second Region is named for ${open.map(([name]) => name).join(', ')}. Run this again without the file and with --backup-region REGION, so that gdf looks for the network there. If caches are in that Region too, name two: REGION,REGION`,
-      `or replace ${regionToFillIn} and each ${toFillIn} yourself. ${gdf} validate lists what is left`,
+      `no recovery Region is specified for ${open.map(([name]) => name).join(', ')}. Delete the file and run this command again with --backup-region REGION, so that gdf can look up the network in that Region. If that Region also has caches, specify two Regions: REGION,REGION`,
+      `or replace ${regionToFillIn} and each ${toFillIn} manually. ${gdf} validate lists the remaining placeholders`,
     ];
   const problems = validate(config);
   const parts = Object.entries({ ...config.datastores, ...config.backups });
@@ -20,8 +23,8 @@ export const problemsOf = (config: ConfigInput): readonly string[] => {
   ];
   if (unfilled.length === 0) return problems;
   return [
-    `replace each ${toFillIn} in ${unfilled.join(', ')}. To list what is left: ${gdf} validate`,
-    // The last of a long list only counts the others.
+    `replace each ${toFillIn} in ${unfilled.join(', ')}. To list the remaining placeholders: ${gdf} validate`,
+    // In a long list, the last line is only a count of the remaining problems.
     ...problems.filter((line) => line.includes('expected ') && !line.includes(toFillIn)),
   ];
 };

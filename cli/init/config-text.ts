@@ -3,53 +3,55 @@ import { toFillIn } from '../../functions/contract/placeholders.ts';
 import { route53Region } from '../../functions/contract/takeover.ts';
 import type { Found } from './compose-config.ts';
 
-/** The comment above each setting, by its name. */
+/** The comment written above each setting, keyed by setting name. */
 const comments: Readonly<Record<string, string>> = {
-  name: 'Stands before the names of the stacks, workflows and topics. Keep it once you have deployed. See docs/deployments.md.',
-  account: 'The AWS account that holds everything below.',
-  regions: 'Every Region that holds a member of some datastore, or a cache or its backups. Each gets one stack.',
-  witness: 'A Region without members, which checks a lost Region from outside.',
-  pageTo: 'Who gets the pages: e-mail addresses. Each must confirm its subscription within 48 hours, once per Region.',
-  wakeOnCompositeAlarms: 'A pager gets trouble that lasts, but not the two alarms that routine maintenance can fire.',
+  name: 'The prefix for stack, workflow and topic names. Do not change it after you deploy. See docs/deployments.md.',
+  account: 'The AWS account that contains all of the resources below.',
+  regions: 'Every Region that contains a datastore member, a cache or its backups. One stack is deployed in each.',
+  witness: 'A Region without members that independently checks whether another Region is down.',
+  pageTo:
+    'The email addresses that receive pages. Each recipient must confirm the subscription within 48 hours, once per Region.',
+  wakeOnCompositeAlarms:
+    'Sends persistent problems to the pager, but not the two alarms that routine maintenance can trigger.',
   fewerWakes:
-    'A known problem does not wake you again, and the backed-up caches of a lost Region share one incident. A pager must accept composite alarms: the test pages show whether it does.',
+    'A known problem does not open another incident, and all backed-up caches in a failed Region share one incident. Your pager must accept composite alarms. Use the test pages to check that it does.',
   approveInConsole:
-    'Adds a workflow to approve from the AWS console. Whoever may start it is an approver. See SECURITY.md.',
+    'Adds a workflow for approving from the AWS console. Anyone with permission to start it can approve. See SECURITY.md.',
   compact:
-    "Functions of the same privilege share a role, and all share three log groups. Keep it once you have deployed: a change deletes the functions' logs. See SECURITY.md.",
+    'Functions with the same privileges share a role, and all functions share three log groups. Do not change this after you deploy, because that deletes the function logs. See SECURITY.md.',
   backups:
-    'Caches without a standby. Each is backed up to a second Region, and restored when you ask. See docs/backups.md.',
-  home: 'The Region of the cluster that exists. The id in the other Region is for the cluster that a restore creates.',
-  kind: "'serverless', or 'node' for a node without a replication group. `replicationGroups` has the ids of every kind.",
-  clusterMode: 'So that the sandbox plays cluster mode too. The proxy cannot serve such a cache: see docs/restart.md.',
-  every: "From '2h' to '30d'. A restore loses what was written since the last backup.",
-  keep: 'How many backups are kept. Keep enough to undo damage that you notice late.',
+    'Caches without a standby. Each is backed up to a second Region and restored on demand. See docs/backups.md.',
+  home: 'The Region of the existing cluster. The ID in the other Region is for the cluster that a restore creates.',
+  kind: "'serverless', or 'node' for a standalone node. The IDs go in `replicationGroups` for every kind of cache.",
+  clusterMode: 'Makes the sandbox simulate cluster mode. The proxy does not support cluster mode. See docs/restart.md.',
+  every: "From '2h' to '30d'. A restore loses all writes since the last backup.",
+  keep: 'The number of backups to retain. Keep enough to recover from damage that you do not notice right away.',
   restore:
-    'What a restored cluster gets in each Region. `spare` is a second id, so that a restore can create its cluster beside the one in use.',
-  access: "How the functions log in: 'none', { secret: { <Region>: <secret ARN> } } or { iam: { user } }.",
+    'The settings for a restored cluster in each Region. `spare` is a second cluster ID, so that a restore can create a new cluster alongside the active one.',
+  access: "How the functions authenticate: 'none', { secret: { <Region>: <secret ARN> } } or { iam: { user } }.",
   network:
-    "Where the functions that connect to the caches run. These are the caches' own subnets and security groups: a group must allow the cache's port from itself (ingress) and to itself (egress). Add `reachesOthers: true` where this network reaches the other Regions' caches.",
+    "The network for the functions that connect to the caches. These are the caches' subnets and security groups, so each group must allow the cache port from itself (ingress) and to itself (egress). Add `reachesOthers: true` if this network can reach the caches in the other Regions.",
   functionMemory: 'In MB. The functions need more than the default to read this many shards in time.',
-  dns: "The CNAME that clients use. 'none' if they read the parameter only.",
-  ttl: 'For a new record. An existing one keeps a TTL of up to 300 s: change that in Route 53.',
+  dns: "The CNAME that clients use. Use 'none' if clients only read the parameter.",
+  ttl: 'Applies to a new record. An existing record keeps its TTL if it is 300 s or less. To change it, use Route 53.',
   preference: 'The order in which Regions take over.',
   policy:
-    "'approve' asks you before each promotion. 'auto' needs two ways to confirm an outage, and a witness is one. Add a client alarm, or set reachesOthers if the VPCs are peered. See docs/deploy.md#turn-on-automatic-failover.",
-  profile: "'fast' checks the caches every 10 s. 'economy' checks every 60 s, and costs less.",
+    "'approve' requires your approval for each promotion. 'auto' requires two ways to confirm an outage. A witness is one. For the second, add a client alarm, or set reachesOthers if the VPCs are peered. See docs/deploy.md#turn-on-automatic-failover.",
+  profile: "'fast' checks the caches every 10 s. 'economy' checks every 60 s and costs less.",
   ecsServices:
-    'The ECS services to restart when the host changes. Each must read its host from our parameters, or RestartWouldFail pages you an hour after the deployment. See docs/restart.md.',
+    'The ECS services to restart when the endpoint changes. Each must read its host from the failover parameters. Otherwise, RestartWouldFail pages you an hour after you deploy. See docs/restart.md.',
   announcePrimary:
-    "Keeps the primary's Region in the key failover:primary, so that clients can ask the caches where to write. See docs/clients.md.",
+    'Stores the primary Region in the failover:primary key, so that clients can query the caches to find the primary. See docs/clients.md.',
 };
 
-/** A datastore's choice, which gdf cannot make: it does not see whether the VPCs are peered. */
+/** A choice that the user must make for each datastore, because gdf cannot detect whether the VPCs are peered. */
 export const onPeering =
-  "You need no restart if there is no peering between the VPCs, and each Region has a service on its own cluster's endpoint. Then leave out `ecsServices`, unless a service reads our parameters. If you have peering, set `reachesOthers` in each `network`.";
+  "You do not need restarts if the VPCs are not peered and each Region runs a service that uses its local cluster's endpoint. In that case, omit `ecsServices` unless a service reads the failover parameters. If the VPCs are peered, set `reachesOthers` in each `network`.";
 
-/** Optional settings that are worth knowing. They are written as comments, below the setting that has their key. */
+/** Useful optional settings. They are written as comments below the setting that is used as their key. */
 const optional: Readonly<Record<string, readonly string[]>> = {
   pageTo: [
-    'pager: true, // Adds a topic for PagerDuty. It gets only what needs action.',
+    'pager: true, // Adds a topic for PagerDuty. It receives only actionable alerts.',
     'chat: true, // Adds a topic for Slack or Teams.',
     'dashboard: true, // Adds a CloudWatch dashboard for each Region.',
     "runbook: 'https://wiki.example.com/failover', // Your copy of docs/runbook.md. Every page links to it.",
@@ -57,24 +59,24 @@ const optional: Readonly<Record<string, readonly string[]>> = {
   preference: ["clientAlarms: [{ region: 'eu-west-1', name: 'writes-fail' }], // In a Region without members."],
 };
 
-/** Comment lines to put at the end of `dns`, by the name of its record. */
+/** Comment lines to append to `dns`, keyed by DNS record name. */
 type Proposals = ReadonlyMap<string, readonly string[]>;
 
-/** What the text has besides the values. */
+/** The content of the file other than the values. */
 interface Extras {
   readonly proposals: Proposals;
-  /** The expression that stands for a value, by the value's identity. */
+  /** The expression to print in place of a value, keyed by object identity. */
   readonly references: ReadonlyMap<unknown, string>;
 }
 
-/** The text of a configuration file that the user can go on editing. Pure. */
+/** Generates the text of a configuration file that the user can edit. Pure. */
 export const configText = (config: ConfigInput, from: string, proposals: Proposals = new Map()): string => {
   const open = openGroupsIn(config);
   const references = new Map(
     open.flatMap(({ key, lists }) => lists.map((list) => [list, `securityGroups[${quoted(key)}]`] as const)),
   );
   const shared = [
-    '// The security groups of a restored cluster, and of the functions that connect to it.',
+    '// The security groups for a restored cluster and for the functions that connect to it.',
     'const securityGroups = {',
     ...open.map(({ key }) => `  ${quoted(key)}: [${quoted(toFillIn)}],`),
     '};',
@@ -84,13 +86,16 @@ export const configText = (config: ConfigInput, from: string, proposals: Proposa
     `import { defineConfig } from '${from}';`,
     '',
     ...(open.length > 0 ? shared : []),
-    '/** Written by gdf init from what is in the account: check it, then deploy. */',
+    '/** Generated by gdf init from the resources in your account. Review it before you deploy. */',
     `export default defineConfig(${literal(config, '', { proposals, references })});`,
     '',
   ].join('\n');
 };
 
-/** The unknown security groups that both `restore` and `network` need, so that the user fills each in once. */
+/**
+ * Finds the unknown security groups that both `restore` and `network` need, so that the user fills in each one only
+ * once.
+ */
 const openGroupsIn = ({ backups = {} }: ConfigInput) =>
   Object.entries(backups).flatMap(([name, { restore, network }]) =>
     Object.entries(restore)
@@ -108,7 +113,7 @@ const literal = (value: unknown, indent: string, extras: Extras): string => {
   if (Object.keys(value).length === 0) return '{}';
   const members = Object.entries(value).map(([key, member]) => {
     const line = `${inner}${nameOf(key)}: ${literal(member, inner, extras)},\n`;
-    // A cache may have the name of a setting, such as `profile`.
+    // A cache can have the same name as a setting, such as `profile`.
     if ('replicationGroups' in Object(member)) return line;
     const above = key === 'ecsServices' ? onServices(value, inner) : comment(comments[key], inner);
     return `${above}${line}${optionalBelow(key, inner)}`;
@@ -120,7 +125,7 @@ const literal = (value: unknown, indent: string, extras: Extras): string => {
 const onServices = (cache: object, indent: string): string =>
   comment(comments.ecsServices, indent) + ('globalReplicationGroupId' in cache ? comment(onPeering, indent) : '');
 
-/** For a cache in which no service was found, because a secret may hold its host. */
+/** Adds an example for a cache without any discovered services, because a service may read its host from a secret. */
 const servicesExample = (value: object, indent: string): string => {
   const [region] = Object.keys(Object(value).replicationGroups ?? {});
   if (region === undefined || 'ecsServices' in value) return '';
@@ -128,7 +133,7 @@ const servicesExample = (value: object, indent: string): string => {
   return `${onServices(value, indent)}${indent}// ${example}\n`;
 };
 
-/** Plain values share a line. An object, such as a service, gets its own. */
+/** Primitive values share one line. Each object, such as a service, gets its own line. */
 const listOf = (items: readonly unknown[], indent: string): string => {
   if (!items.some((item) => typeof item === 'object')) return `[${items.map(quoted).join(', ')}]`;
   const lines = items.map((item) => {
@@ -143,7 +148,7 @@ const quoted = (value: unknown): string =>
     ? `'${oneLine(JSON.stringify(value)).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`
     : JSON.stringify(value);
 
-/** JSON leaves Unicode's line and paragraph separators as they are, and either would end a comment. */
+/** JSON does not escape the Unicode line and paragraph separators, and either one would end a comment. */
 const oneLine = (json: string): string => json.replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029');
 
 const nameOf = (key: string): string => (/^[A-Za-z_]\w*$/.test(key) ? key : quoted(key));
@@ -155,8 +160,8 @@ const comment = (text: string | undefined, indent: string): string =>
   (text?.match(/.{1,100}(\s|$)/g) ?? []).map((line) => `${indent}// ${line.trimEnd()}\n`).join('');
 
 /**
- * Comment lines that propose `dns.takeover`, by the name of the DNS record. It is only proposed, because it costs money,
- * and clients must change their name. Pure.
+ * Builds comment lines that suggest `dns.takeover`, keyed by DNS record name. It is not enabled by default, because it
+ * has a cost and clients must switch to a new name. Pure.
  */
 export const takeoverProposals = (
   { datastores }: ConfigInput,
@@ -170,8 +175,8 @@ export const takeoverProposals = (
       const { ConfigurationEndpoint, NodeGroups } = clusters.find((each) => each.region === region)?.group ?? {};
       const endpoint = (ConfigurationEndpoint ?? NodeGroups?.[0]?.PrimaryEndpoint)?.Address ?? toFillIn;
       const lines = [
-        `This record cannot be changed while ${route53Region} is lost. Clients of the name below would follow all the same.`,
-        'Read docs/takeover.md, then remove the slashes from the next line.',
+        `This record cannot be changed while ${route53Region} is down. Clients that use the name below would still fail over.`,
+        'Read docs/takeover.md, and then uncomment the next line.',
         `takeover: { name: ${quoted(dns.record.replace('.', '-ha.'))}, region: ${quoted(region)}, endpoint: ${quoted(endpoint)} },`,
       ];
       return [[dns.record, lines] as const];

@@ -11,13 +11,13 @@ import { normalizeHost } from '../../functions/shared/host.ts';
 import { type Aws, askInTime } from '../aws/reach-aws.ts';
 import { despiteThrottling, type Unread } from './unread.ts';
 
-/** A CNAME record, and the host to which it leads. */
+/** A CNAME record and its target host. */
 export interface FoundRecord {
   readonly zone: string;
   readonly record: string;
   readonly ttl: number;
   readonly host: string;
-  /** Whether it has a routing policy, such as weights. The functions change no such record. */
+  /** Whether the record uses a routing policy, such as weighted routing. The functions never update such records. */
   readonly isRouted: boolean;
 }
 
@@ -28,10 +28,10 @@ interface Findings {
 
 type Ask = <T>(call: (client: Route53Client) => Promise<T>) => Promise<CallResult<T>>;
 
-/** The most pages of 300 records that are read from each zone. */
+/** The maximum number of pages (300 records each) read from each zone. */
 const maxPages = 10;
 
-/** Finds the CNAME records of the account's hosted zones. Changes nothing, and never rejects. */
+/** Lists the CNAME records in the account's hosted zones. Read-only, and never rejects. */
 export const findRecords = async (aws: Aws, region: string): Promise<Findings> => {
   const client = aws.connect(Route53Client, region);
   const ask: Ask = (call) => askInTime(aws, 'Route 53', () => despiteThrottling(() => call(client)));
@@ -44,7 +44,7 @@ export const findRecords = async (aws: Aws, region: string): Promise<Findings> =
   if (zones.outcome !== 'answered')
     return { records: [], unread: [{ what: 'the hosted zones', detail: zones.detail }] };
   const read: Findings[] = [];
-  // One zone after the other, because of Route 53's quota.
+  // Read the zones sequentially to stay within the Route 53 quota.
   for (const { Id = '' } of zones.value.flatMap((page) => page.HostedZones ?? []))
     read.push(await readZone(ask, Id.replace(/^\/hostedzone\//, '')));
   return { records: read.flatMap(({ records }) => records), unread: read.flatMap(({ unread }) => unread) };
@@ -54,7 +54,7 @@ const readZone = async (ask: Ask, zone: string): Promise<Findings> => {
   const records: FoundRecord[] = [];
   let next: ListResourceRecordSetsCommandInput = { HostedZoneId: zone };
   const stopped = (detail: string): Findings => {
-    const rest = next.StartRecordName === undefined ? '' : ` from ${next.StartRecordName} on`;
+    const rest = next.StartRecordName === undefined ? '' : ` from ${next.StartRecordName} onwards`;
     return { records, unread: [{ what: `the zone ${zone}${rest}`, detail }] };
   };
   for (let pages = 0; pages < maxPages; pages++) {

@@ -2,7 +2,7 @@ import type { GlobalReplicationGroup, ReplicationGroup } from '@aws-sdk/client-e
 import type { Kind } from '../../functions/contract/backups.ts';
 import type { Region } from '../../functions/contract/region.ts';
 
-/** Where a cluster runs. What could not be read is empty. */
+/** A cluster's network. Values that could not be read are empty. */
 export interface Network {
   readonly subnetGroup?: string | undefined;
   readonly vpc: string;
@@ -10,37 +10,37 @@ export interface Network {
   readonly securityGroups: readonly string[];
 }
 
-/** A replication group, a lone node or a serverless cache, and its network. */
+/** A replication group, standalone node or serverless cache, with its network. */
 export interface Cluster extends Network {
   readonly region: Region;
   /** Absent for a replication group. */
   readonly kind?: Kind;
-  /** For another kind: the same facts under the names that a replication group has for them. */
+  /** For other cache types, this contains the equivalent values under the replication group's field names. */
   readonly group: ReplicationGroup;
-  /** The endpoints of the single nodes of a replication group. */
+  /** The endpoints of the individual nodes in a replication group. */
   readonly nodeHosts?: readonly string[];
-  /** Absent for a default group, which every Region has. */
+  /** Absent for a default parameter group, which exists in every Region. */
   readonly parameterGroup?: string | undefined;
-  /** A node of EC2-Classic is in no VPC. */
+  /** An EC2-Classic node is not in a VPC. */
   readonly isClassic?: boolean;
 }
 
 export interface SubnetGroup extends Omit<Network, 'securityGroups'> {
-  /** One subnet of each Availability Zone. */
+  /** One subnet per Availability Zone. */
   readonly onePerZone?: readonly string[];
 }
 
-/** The caches of one Region. */
+/** The caches in one Region. */
 export interface RegionEstate {
   readonly region: Region;
   /** Undefined if they could not be listed. */
   readonly globals: readonly GlobalReplicationGroup[] | undefined;
-  /** Those of Valkey and Redis OSS. */
+  /** The Valkey and Redis OSS caches. */
   readonly clusters: readonly Cluster[];
-  /** The ids of the caches of Memcached, serverless or not. */
+  /** The IDs of the Memcached caches, including serverless ones. */
   readonly memcached: readonly string[];
-  /** The kinds of cache that could not be listed. */
+  /** The cache types that could not be listed. */
   readonly unlisted?: readonly Kind[];
-  /** Those with IPv4, which a restored cluster needs. Undefined if they could not be listed. */
+  /** The subnet groups that support IPv4, which a restored cluster requires. Undefined if they could not be listed. */
   readonly subnetGroups?: readonly SubnetGroup[] | undefined;
 }

@@ -5,15 +5,15 @@ import type { Cluster } from './inventory.ts';
 
 type Login = NonNullable<ConfigInput['datastores'][string]['access']['auth']>;
 
-/** A cluster, and the users of its user group if they could be read. */
+/** A cluster and, if they could be read, the users in its user group. */
 interface WithUsers {
   readonly cluster: Cluster;
   readonly users?: readonly User[] | undefined;
 }
 
 /**
- * The one login that all these clusters accept. ElastiCache does not know where a password is kept, nor which of several
- * users is meant for the functions. Pure.
+ * Chooses an authentication setting that all of these clusters accept. ElastiCache does not report where a password is
+ * stored or which user is intended for the functions. Pure.
  */
 export const loginOf = (clusters: readonly WithUsers[], regions: readonly string[]): Login => {
   const guarded = clusters

@@ -1,15 +1,18 @@
 import { idOf } from './cache-names.ts';
 import type { Cluster, Network, RegionEstate } from './inventory.ts';
 
-/** Where a restored cluster goes in the second Region. What the account does not show is empty. */
+/**
+ * The network for a restored cluster in the recovery Region. Values that cannot be derived from the account are empty.
+ */
 export interface NetworkAbroad extends Network {
-  /** How it was chosen, or what people must do. */
+  /** Explains how the network was chosen, or what the user must do. */
   readonly reasons: readonly string[];
 }
 
 /**
- * Takes the subnet group with the name that the cluster's own has, or else the only one. A serverless cache first
- * looks for the subnets of others of its kind. Takes security groups only if all clusters there have the same. Pure.
+ * Chooses the subnet group with the same name as the cluster's, or otherwise the only subnet group. For a serverless
+ * cache, the subnets of other serverless caches are preferred. Security groups are chosen only if all clusters there
+ * use the same ones. Pure.
  */
 export const networkAbroad = (
   { cluster: home, away }: { readonly cluster: Cluster; readonly away: string | undefined },
@@ -24,7 +27,7 @@ export const networkAbroad = (
 
 const unknown = (reason: string): NetworkAbroad => ({ vpc: '', subnets: [], securityGroups: [], reasons: [reason] });
 
-/** Undefined unless the Region has serverless caches with IPv4, and all are in the same subnets. */
+/** Returns undefined unless the Region has IPv4 serverless caches that all use the same subnets. */
 const besideServerless = (estate: RegionEstate | undefined): NetworkAbroad | undefined => {
   const peers = estate?.clusters.filter(({ kind, group }) => kind === 'serverless' && group.NetworkType !== 'ipv6');
   const model = peers && sharing('subnets', peers);
@@ -39,7 +42,7 @@ const inSubnetGroup = (home: Cluster, estate: RegionEstate | undefined): Network
   const namesake = subnetGroups.find(({ subnetGroup }) => subnetGroup === home.subnetGroup);
   const taken = namesake ?? (subnetGroups.length === 1 ? subnetGroups[0] : undefined);
   const isServerless = home.kind === 'serverless';
-  // As many as ElastiCache itself chooses for a serverless cache.
+  // ElastiCache chooses the same number of subnets for a serverless cache.
   const spread = taken?.onePerZone?.slice(0, 3) ?? [];
   if (isServerless && spread.length < 2)
     return unknown(
@@ -52,7 +55,7 @@ const inSubnetGroup = (home: Cluster, estate: RegionEstate | undefined): Network
     return unknown(names ? `choose a subnet group from ${names}` : none);
   }
   const { subnetGroup, vpc, subnets } = taken;
-  const which = `the subnet group ${subnetGroup} in ${vpc}, ${namesake ? 'named as at home' : 'the only one there'}`;
+  const which = `the subnet group ${subnetGroup} in ${vpc}, ${namesake ? 'which has the same name as in the home Region' : 'the only one in that Region'}`;
   const neighbours = clusters.filter((each) => each.subnetGroup === subnetGroup);
   const ofItsKind = neighbours.filter(({ kind }) => kind === home.kind);
   return withSecurityGroups(
@@ -74,13 +77,13 @@ const withSecurityGroups = (
     reasons: [
       reason,
       model
-        ? `the security groups of ${idOf(model)}. Check that they admit this cache's clients, and no others`
-        : 'no cluster there shows which security groups to take',
+        ? `the security groups of ${idOf(model)}. Check that they allow this cache's clients and no others`
+        : 'the security groups could not be inferred from the clusters in that Region',
     ],
   };
 };
 
-/** The first of these clusters, if all have the same ids, and at least one. */
+/** Returns the first cluster if all of them have the same non-empty set of IDs. */
 const sharing = (ids: 'subnets' | 'securityGroups', clusters: readonly Cluster[]): Cluster | undefined =>
   new Set(clusters.map((each) => each[ids].toSorted().join())).size === 1
     ? clusters.find((each) => each[ids].length > 0)

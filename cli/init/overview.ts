@@ -7,11 +7,14 @@ import type { Protected } from './read-protected.ts';
 import type { Planned } from './read-settings.ts';
 import { type Choices, hasNamesake, onNamesake } from './select.ts';
 
-/** US dollars for an idle month, from `npm run bench -- cost`. A test compares them with docs/measurements.md. */
+/**
+ * The monthly cost when idle, in US dollars, from `npm run bench -- cost`. A test checks these values against
+ * docs/measurements.md.
+ */
 export const monthlyUsd = {
-  /** With the profile `fast`. */
+  /** With the `fast` profile. */
   datastore: { first: 10.42, further: 6.6 },
-  /** With a spare in both Regions. `first` is without a datastore. */
+  /** With a spare in both Regions. `first` applies if there is no datastore. */
   cache: { first: 4.58, further: 1.41 },
   gigabyte: 0.69,
 } as const;
@@ -21,7 +24,9 @@ interface Taken {
   readonly planned: readonly Planned[];
 }
 
-/** A table of every cache in the account: what protects it and what that costs, or why nothing does. Pure. */
+/**
+ * Builds a table of every cache in the account, showing how it is protected and at what cost, or why it is not. Pure.
+ */
 export const overviewOf = (choices: Choices, taken: Taken): readonly Line[] => {
   const rows = [
     ...datastoreRows(choices, taken),
@@ -29,7 +34,7 @@ export const overviewOf = (choices: Choices, taken: Taken): readonly Line[] => {
     ...choices.leftOut.map(({ id, region, why }) => [id, region, '', `nothing: ${why}`]),
   ];
   if (rows.length === 0) return [];
-  const titles = ['CACHE', 'REGION', 'US$ A MONTH', 'PROTECTED BY'];
+  const titles = ['CACHE', 'REGION', 'US$/MONTH', 'PROTECTED BY'];
   return [
     '',
     ...table(
@@ -40,7 +45,7 @@ export const overviewOf = (choices: Choices, taken: Taken): readonly Line[] => {
   ];
 };
 
-/** What an idle month of a deployment with so many datastores and caches costs, in US dollars. Pure. */
+/** The monthly cost of an idle deployment with this many datastores and caches, in US dollars. Pure. */
 export const totalUsd = (datastores: number, caches: number): number => {
   const { datastore, cache } = monthlyUsd;
   return datastores > 0
@@ -55,7 +60,7 @@ const datastoreRows = ({ all, deployed }: Choices, { found }: Taken): readonly s
     const owner = deployed.find((each) => each.name === name && regions.includes(each.region));
     return found.includes(one)
       ? [one.id, primary, usd(monthlyUsd.datastore.further), `failover to ${secondaries.join(' or ')}, as ${name}`]
-      : [one.id, primary, '', whyUntaken(owner, `name ${name}`)];
+      : [one.id, primary, '', whyUntaken(owner, `specify ${name}`)];
   });
 
 const cacheRows = ({ candidates, deployed }: Choices, { found, planned }: Taken): readonly string[][] => {
@@ -65,7 +70,7 @@ const cacheRows = ({ candidates, deployed }: Choices, { found, planned }: Taken)
     const place = [idOf(cluster), cluster.region];
     const plan = planned.find((each) => each.name === name);
     const owner = deployed.find((each) => each.name === name && each.region === cluster.region);
-    const how = hasNamesake(cache, taken) ? onNamesake(cache) : `name ${name}, or add --all`;
+    const how = hasNamesake(cache, taken) ? onNamesake(cache) : `specify ${name}, or add --all`;
     return plan
       ? [...place, usd(monthlyUsd.cache.further), `daily backups in ${plan.away ?? 'a Region to fill in'}, as ${name}`]
       : [...place, '', whyUntaken(owner, how)];
@@ -75,15 +80,15 @@ const cacheRows = ({ candidates, deployed }: Choices, { found, planned }: Taken)
 const costLines = (datastores: number, caches: number): readonly Line[] => {
   if (datastores + caches === 0) return [];
   const { first, further } = datastores > 0 ? monthlyUsd.datastore : monthlyUsd.cache;
-  const storage = `the storage and transfer of backups in S3 (US$ ${usd(monthlyUsd.gigabyte)} a month for each GB of a backup), restored clusters, `;
+  const storage = `S3 storage and transfer for backups (US$ ${usd(monthlyUsd.gigabyte)} per month for each GB of backup size), restored clusters, `;
   return [
     '',
-    `Together about US$ ${usd(totalUsd(datastores, caches))} a month, with US$ ${usd(first - further)} for what they share, at the list prices of us-east-1 and with a pager.`,
+    `Total: about US$ ${usd(totalUsd(datastores, caches))} per month, including US$ ${usd(first - further)} for shared resources (us-east-1 list prices, with a pager).`,
     `Not included: ${caches > 0 ? storage : ''}your caches and secrets, GuardDuty and a second CloudTrail trail. See docs/measurements.md#cost`,
   ];
 };
 
 const whyUntaken = (owner: Protected | undefined, how: string): string =>
-  owner ? `not by this file: ${deploymentText(owner.deployment)} has ${owner.name}` : `nothing yet: ${how}`;
+  owner ? `not by this file: ${deploymentText(owner.deployment)} protects ${owner.name}` : `nothing yet: ${how}`;
 
 const usd = (amount: number): string => amount.toFixed(2);

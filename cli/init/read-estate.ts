@@ -15,8 +15,8 @@ import type { RegionEstate } from './inventory.ts';
 import { despiteThrottling, type Unread } from './unread.ts';
 
 /**
- * Reads all caches of one Region. A list that fails costs only what is in it. There is no estate if the clusters cannot
- * be listed. Changes nothing, and never rejects.
+ * Reads all caches in one Region. If one list call fails, only its items are missing. If the replication groups cannot
+ * be listed, no inventory is returned. Read-only, and never rejects.
  */
 export const readEstate = async (
   aws: Aws,
@@ -60,7 +60,7 @@ export const readEstate = async (
   return { estate: { region, globals: valueIfAnswered(globals), ...caches }, unread };
 };
 
-/** One line for each member of a Global Datastore whose Region could not be read. Pure. */
+/** Returns a warning for each Global Datastore member whose Region could not be read. Pure. */
 export const unreadMembersIn = (estates: readonly RegionEstate[]): readonly string[] => [
   ...new Set(
     estates

@@ -7,7 +7,7 @@ import { atMost } from '../in-turns.ts';
 import type { Connection, Firewall } from './security-rules.ts';
 import { despiteThrottling, type Unread } from './unread.ts';
 
-/** Asks EC2 once for each security group and subnet of these connections. Changes nothing, and never rejects. */
+/** Describes each security group and subnet of these connections once. Read-only, and never rejects. */
 export const readFirewall = async (
   aws: Aws,
   connections: readonly Connection[],
@@ -21,12 +21,12 @@ export const readFirewall = async (
     const wanted = new Map(connections.flatMap((each) => idsOf(each).map((id) => [id, each.region] as const)));
     const values = new Map<string, T>();
     await atMost(4, [...wanted], async ([id, region]) => {
-      // What fails for one id, such as a permission, fails for the others of its Region too.
+      // A failure for one ID, such as a missing permission, applies to the other IDs in its Region too.
       if (id === toFillIn || unread.has(region)) return;
       const client = aws.connect(ElastiCacheClient, region);
       const result = await askInTime(aws, region, () => despiteThrottling(() => read(client, id)));
       if (result.outcome !== 'answered')
-        unread.set(region, { what: 'what the security groups allow', region, detail: result.detail });
+        unread.set(region, { what: 'the security group rules', region, detail: result.detail });
       else if (result.value !== undefined) values.set(id, result.value);
     });
     return values;

@@ -9,17 +9,17 @@ import { type Aws, askInTime } from '../aws/reach-aws.ts';
 import { gdf } from '../programs.ts';
 import { despiteThrottling, type Unread } from './unread.ts';
 
-/** A datastore or a cache under `backups` that a stack of a Region protects. */
+/** A datastore or backed-up cache that is protected by a stack in a Region. */
 export interface Protected {
   readonly region: Region;
   readonly name: string;
-  /** The name of the stack's deployment, if that has one. */
+  /** The name of the stack's deployment, if it is named. */
   readonly deployment: string | undefined;
 }
 
 /**
- * Reads what is protected today. Every release deploys one function `TouchCache` for each datastore and each cache under
- * `backups`. Changes nothing, and never rejects.
+ * Lists the caches that are currently protected. Every release deploys one `TouchCache` function per datastore and
+ * backed-up cache. Read-only, and never rejects.
  */
 export const readProtected = async (
   aws: Aws,
@@ -54,7 +54,7 @@ const protectedIn = async (aws: Aws, region: Region): Promise<readonly Protected
     );
 };
 
-/** A line for each cache under `backups` whose name another deployment has in one of its Regions. Pure. */
+/** Reports each backed-up cache whose name is already used by another deployment in one of its Regions. Pure. */
 export const onTakenNames = (
   deployed: readonly Protected[],
   { name: own, backups = {} }: ConfigInput,
@@ -63,20 +63,25 @@ export const onTakenNames = (
     .filter(({ name, region, deployment }) => deployment !== own && backups[name]?.replicationGroups?.[region])
     .map(
       ({ name, region, deployment }) =>
-        `backups.${name}: ${deploymentText(deployment)} has this name in ${region}: choose another`,
+        `backups.${name}: ${deploymentText(deployment)} already uses this name in ${region}: choose a different name`,
     );
 
-/** What a configuration with the datastores and caches `kept` would do to the deployed one. Empty if none is deployed. Pure. */
+/**
+ * Describes how a configuration with the datastores and caches in `kept` would affect the deployed one. Empty if
+ * nothing is deployed. Pure.
+ */
 export const onReplacing = (deployed: readonly Protected[], kept: readonly string[]): readonly string[] => {
   if (deployed.length === 0) return [];
   const regions = [...new Set(deployed.map(({ region }) => region))].join(', ');
   const lost = [...new Set(deployed.map(({ name }) => name))].filter((name) => !kept.includes(name)).sort();
   return [
-    `A configuration is deployed already in ${regions}. This one is for the same stacks, so it would replace that one and all its settings.`,
+    `A configuration is already deployed in ${regions}. The new configuration uses the same stacks, so it would replace the deployed one and all of its settings.`,
     ...(lost.length > 0
-      ? [`These are deployed and not in this one, so they would lose their protection: ${lost.join(', ')}.`]
+      ? [
+          `The following are deployed but are not in the new configuration, so they would no longer be protected: ${lost.join(', ')}.`,
+        ]
       : []),
-    'Copy what is new into the file of the deployed configuration, and deploy that.',
-    `For a deployment beside it, with a name of its own: ${gdf} init --deployment NAME`,
+    'Copy the new entries into the deployed configuration file, and deploy that file instead.',
+    `To create a separate, named deployment: ${gdf} init --deployment NAME`,
   ];
 };

@@ -15,11 +15,11 @@ import { atMost, rateLimit } from '../in-turns.ts';
 import { type ContainerUses, type Searching, usesIn } from './cache-uses.ts';
 import { despiteThrottling, type Unread } from './unread.ts';
 
-/** An ECS service, and how its task definition refers to the caches. */
+/** An ECS service and the cache references in its task definition. */
 export interface FoundService extends EcsService, Definition {
   readonly region: string;
   readonly controller: string;
-  /** Services from before 2021 may have an ARN without their cluster. */
+  /** Services created before 2021 may have an ARN that does not include the cluster name. */
   readonly hasShortArn: boolean;
 }
 
@@ -30,21 +30,21 @@ interface Definition {
 
 interface Search extends Searching {
   readonly clock: Clock;
-  /** Called after each answer. */
+  /** Called after each response. */
   readonly onProgress: (text: string) => void;
 }
 
 /**
- * ECS allows 20 reads a second for each account and Region. The rest is left for the account's deployments.
+ * ECS allows 20 reads per second per account and Region. The remainder is left for the account's deployments.
  * https://docs.aws.amazon.com/AmazonECS/latest/APIReference/request-throttling.html
  */
 const callsPerSecond = 15;
-/** Enough to keep that rate while an answer takes half a second. */
+/** Enough to sustain that rate if each response takes half a second. */
 const callsAtOnce = 8;
-/** The most that a list returns, and the most that `DescribeServices` accepts. */
+/** The maximum page size of a list call, and the maximum batch size of `DescribeServices`. */
 const [maxResults, maxDescribed] = [100, 10];
 
-/** Reads the ECS services of one Region, and each task definition once. Changes nothing, and never rejects. */
+/** Reads the ECS services in one Region, fetching each task definition once. Read-only, and never rejects. */
 export const readServices = async (
   aws: Pick<Aws, 'connect'>,
   search: Search,
@@ -69,11 +69,12 @@ export const readServices = async (
   });
   const without = listed.services.filter(({ described }) => !definitionOf(described));
   const what = `the ECS services ${someOf(without.map(({ cluster, described }) => `${cluster}/${described.serviceName}`))}`;
-  const unnamed = without.length > 0 ? [{ what, region, detail: `${region} shows no task definition for them` }] : [];
+  const unnamed =
+    without.length > 0 ? [{ what, region, detail: `${region} does not report a task definition for them` }] : [];
   return { services, unread: [...listed.unread, ...unnamed, ...unread] };
 };
 
-/** Makes a call when its turn has come. */
+/** Sends a call, subject to the rate limit. */
 type Ecs = <T>(call: (client: ECSClient) => Promise<T>) => Promise<T>;
 
 const clustersIn = async (ecs: Ecs): Promise<readonly string[]> => {
@@ -95,18 +96,20 @@ const servicesOf = async (ecs: Ecs, clusters: readonly string[], { region, onPro
     for (let at = 0; at < arns.length; at += maxDescribed) {
       const batch = { cluster, services: arns.slice(at, at + maxDescribed) };
       const { services: all = [] } = await ecs((client) => client.send(new DescribeServicesCommand(batch)));
-      // ECS shows a deleted service for a while.
+      // ECS continues to list a deleted service for a while.
       services.push(...all.filter(({ status }) => status === 'ACTIVE').map((described) => ({ cluster, described })));
       onProgress(`found ${services.length} services`);
     }
   };
-  // A policy may allow some clusters and deny any number of others.
+  // A policy may allow some clusters and deny any number of others, so denials do not count as failures.
   const { failed, detail } = await readEach(clusters, { read: readCluster, countsDenials: false });
   const what = `the services of the ECS cluster${failed.length > 1 ? 's' : ''} ${someOf(failed)}`;
   return { services, unread: detail === undefined ? [] : [{ what, region, detail }] };
 };
 
-/** In Express Mode only the deployments name a task definition, and under an external controller only the task sets. */
+/**
+ * In Express Mode, only the deployments specify a task definition. With an external controller, only the task sets do.
+ */
 const definitionOf = ({ taskDefinition, deployments = [], taskSets = [] }: Service): string | undefined =>
   taskDefinition ??
   ([...deployments, ...taskSets].find(({ status }) => status === 'PRIMARY') ?? taskSets[0])?.taskDefinition;
@@ -127,16 +130,19 @@ const definitionsOf = async (ecs: Ecs, arns: readonly string[], search: Search) 
   return { definitions, unread: detail === undefined ? [] : [{ what, region: search.region, detail }] };
 };
 
-/** The error of a JSON parser quotes the answer, which may hold a password. */
+/** A JSON parser's error message quotes the response, which may contain a password. */
 const withoutContent = (error: unknown): never => {
   const isOfParser = error instanceof SyntaxError || Object(error).$metadata?.httpStatusCode === 200;
-  throw isOfParser ? new Error('the answer is incomplete or malformed') : error;
+  throw isOfParser ? new Error('the response is incomplete or malformed') : error;
 };
 
-/** After so many failures in a row the rest is skipped, or a missing permission would cost minutes. */
+/**
+ * The remaining items are skipped after this many consecutive failures. Otherwise, a missing permission would waste
+ * minutes.
+ */
 const maxFailures = 10;
 
-/** Returns the items that were not read, and the first failure. */
+/** Returns the items that could not be read, and the first failure. */
 const readEach = async (
   items: readonly string[],
   { read, countsDenials }: { readonly read: (item: string) => Promise<void>; readonly countsDenials: boolean },

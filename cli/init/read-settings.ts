@@ -13,27 +13,27 @@ import type { Found } from './compose-config.ts';
 import type { Cluster } from './inventory.ts';
 import { despiteThrottling, type Unread } from './unread.ts';
 
-/** A cache to back up, and its second Region if people have named one. */
+/** A cache to back up, with its recovery Region if the user specified one. */
 export interface Planned extends Candidate {
   readonly away: string | undefined;
 }
 
-/** The same, with what the account shows beyond its cluster. What could not be read is absent. */
+/** A planned cache, plus related settings from the account. Values that could not be read are absent. */
 export interface Surveyed extends Planned {
-  /** The users of the cluster's user group. */
+  /** The users in the cluster's user group. */
   readonly users?: readonly User[] | undefined;
-  /** The parameter group, user group and KMS key that stand for the cluster's own in the second Region. */
+  /** The equivalent parameter group, user group and KMS key in the recovery Region. */
   readonly abroad: Readonly<Partial<Record<'parameterGroup' | 'userGroup' | 'kmsKey', string | undefined>>>;
 }
 
 interface Survey {
   readonly caches: readonly Surveyed[];
-  /** The users of each member of a Global Datastore. */
+  /** The users of each Global Datastore member. */
   readonly users: ReadonlyMap<Cluster, Surveyed['users']>;
   readonly unread: readonly Unread[];
 }
 
-/** Looks up only what these clusters use, and each list once. Changes nothing, and never rejects. */
+/** Looks up only the resources that these clusters use, fetching each list once. Read-only, and never rejects. */
 export const survey = async (
   aws: Aws,
   { planned, found }: { readonly planned: readonly Planned[]; readonly found: readonly Found[] },
@@ -71,7 +71,7 @@ export const survey = async (
       abroad: {
         parameterGroup: await alsoAbroad(cluster.parameterGroup, parameterGroups),
         userGroup: await alsoAbroad(userGroup, userGroups),
-        kmsKey: away && key && (await read('the replicas of KMS keys', away, () => replicaOf(aws, key, away))),
+        kmsKey: away && key && (await read('the KMS replica keys', away, () => replicaOf(aws, key, away))),
       },
     };
   };
@@ -101,7 +101,7 @@ const parameterGroupsIn = async (aws: Aws, region: string): Promise<readonly str
 };
 
 /**
- * The ARN of a multi-Region key's replica, if that exists and is enabled. It differs from the key's only in the Region.
+ * Returns the ARN of a multi-Region key's replica, if it exists and is enabled. The two ARNs differ only in the Region.
  * https://docs.aws.amazon.com/kms/latest/developerguide/multi-region-keys-overview.html
  */
 const replicaOf = async (aws: Aws, key: string, region: string): Promise<string | undefined> => {

@@ -7,12 +7,12 @@ import { networkAbroad } from './network-abroad.ts';
 import type { Planned } from './read-settings.ts';
 import { despiteThrottling, type Unread } from './unread.ts';
 
-/** The VPC of a subnet, by the subnet's id. */
+/** Maps subnet IDs to VPC IDs. */
 export type Vpcs = ReadonlyMap<string, string>;
 
 /**
- * Asks EC2 for the VPCs that ElastiCache does not show: those of serverless caches outside of any subnet group. Changes
- * nothing, and never rejects.
+ * Looks up in EC2 the VPCs that ElastiCache does not report, which are those of serverless caches that are not in any
+ * subnet group. Read-only, and never rejects.
  */
 export const readVpcs = async (
   aws: Aws,

@@ -14,7 +14,7 @@ export const sayList = (heading: string, items: readonly string[]): void => {
 };
 
 const onOwners =
-  'If Terraform or CloudFormation owns these caches, its next run may undo a failover or a restore. Protect them first: see docs/terraform.md#protect-your-caches';
+  'If Terraform or CloudFormation manages these caches, its next run may undo a failover or a restore. Protect them first: see docs/terraform.md#protect-your-caches';
 
 interface Written {
   readonly config: ConfigInput;
@@ -22,36 +22,38 @@ interface Written {
   readonly dryRun?: true | undefined;
 }
 
-/** Advises a deployment only if the configuration is complete, and replaces none. */
+/** Suggests deploying only if the configuration is complete and does not replace a deployed one. */
 export const sayWhatIsLeft = (
   problems: readonly string[],
   replacing: readonly string[],
   { to, dryRun, config }: Written,
 ): void => {
   warn(['', onOwners]);
-  sayList('To correct before you deploy:', problems);
+  sayList('Fix these problems before you deploy:', problems);
   if (replacing.length > 0) warn(['', ...replacing]);
   else if (problems.length === 0 && !dryRun)
     terminal.say(
       '',
-      'Read the configuration, and add your addresses to pageTo.',
+      'Review the configuration and add your email addresses to pageTo.',
       `To rehearse without AWS: ${sandboxProgram} up${optionFor(to)}`,
-      `To deploy, once your CDK app has the stacks: npx cdk deploy "${namesIn(config).stem}-*"`,
+      `To deploy after you add the stacks to your CDK app: npx cdk deploy "${namesIn(config).stem}-*"`,
     );
 };
 
-/** Says nothing unless the configuration has a cache that only a test can show to be restorable. */
+/**
+ * Warns about caches that require a restore test to show that they can be restored. Prints nothing if there are none.
+ */
 export const sayWhatIsUnproven = ({ backups = {} }: ConfigInput, file: string): void => {
   const names = Object.entries(backups).flatMap(([name, cache]) => (traitsOf(cache).needsProof ? name : []));
   if (names.length === 0) return;
   warn([
     '',
-    'A serverless cache is unproven until a restore test has passed in your account. We know of no record of AWS restoring one from S3.',
+    'A serverless cache is unproven until a restore test has passed in your account. We are not aware of any confirmed restore of a serverless cache from S3.',
   ]);
   terminal.say(
     ...names.map((name) => `After the first backup of ${name}: ${gdf} restore ${name} --test${optionFor(file)}`),
   );
 };
 
-/** What a later command needs to find the file. */
+/** The option that later commands need to find the file. */
 const optionFor = (file: string): string => (file === 'failover.config.ts' ? '' : ` --config ${shellWord(file)}`);

@@ -8,12 +8,12 @@ import type { Unread } from './unread.ts';
 
 const clock: Clock = { now: () => new Date(), sleep: async (ms) => setTimeout(ms) };
 
-/** Reads the ECS services of these Regions, and shows how far it is. Changes nothing, and never rejects. */
+/** Reads the ECS services in these Regions and shows progress. Read-only, and never rejects. */
 export const searchServices = async (
   aws: Pick<Aws, 'connect'>,
   { regions, ...searching }: Omit<Searching, 'region'> & { readonly regions: readonly string[] },
 ): Promise<{ readonly services: readonly FoundService[]; readonly unread: readonly Unread[] }> => {
-  terminal.say(`Searching the ECS services of ${regions.join(', ')} for these caches.`);
+  terminal.say(`Searching the ECS services in ${regions.join(', ')} for these caches.`);
   const progress = progressLine(terminal, clock);
   const read = await Promise.all(
     regions.map((region) =>
@@ -24,10 +24,13 @@ export const searchServices = async (
   return { services: read.flatMap(({ services }) => services), unread: read.flatMap(({ unread }) => unread) };
 };
 
-/** In a log, each line stays. */
+/** Limits the output, because every progress line is kept in a log. */
 const progressEveryMs = 5000;
 
-/** The newest progress of each Region. At a terminal, each line replaces the last. A short search shows none. */
+/**
+ * Shows the latest progress for each Region. On a terminal, each line replaces the previous one. Short searches do not
+ * show progress.
+ */
 export const progressLine = ({ say, unsay }: Pick<typeof terminal, 'say' | 'unsay'>, { now }: Pick<Clock, 'now'>) => {
   const newest = new Map<string, string>();
   let last = { line: '', at: now().getTime() };

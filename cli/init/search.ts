@@ -12,7 +12,7 @@ import { describeUnread } from './unread.ts';
 interface Searched {
   readonly estates: readonly RegionEstate[];
   readonly choices: Choices;
-  /** A line for each thing that could not be read. */
+  /** One warning for each resource that could not be read. */
   readonly warnings: readonly string[];
 }
 
@@ -21,7 +21,7 @@ interface Where {
   readonly place: Place;
 }
 
-/** Finds the account's caches, and what protects them today. Changes nothing, and never rejects. */
+/** Finds the account's caches and how they are currently protected. Read-only, and never rejects. */
 export const search = async (aws: Aws, { regions, place }: Where): Promise<Searched> => {
   const read = await Promise.all(regions.map((each) => readEstate(aws, each)));
   const estates = read.flatMap(({ estate }) => estate ?? []);

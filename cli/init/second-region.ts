@@ -5,15 +5,17 @@ import { UsageError } from '../usage-error.ts';
 import type { Candidate } from './cache-names.ts';
 import type { Planned } from './read-settings.ts';
 
-/** The Regions in a list with commas. Throws `UsageError` for one that is not in the partition of `region`. Pure. */
+/**
+ * Parses a comma-separated list of Regions. Throws `UsageError` if one is not in the same partition as `region`. Pure.
+ */
 export const regionsIn = (list: string, region: string): readonly string[] =>
   list
     .split(',')
-    .map((word) => known('Region of this partition', word.trim(), awsRegions[partitionOf(region) ?? ''] ?? []));
+    .map((word) => known('Region in this partition', word.trim(), awsRegions[partitionOf(region) ?? ''] ?? []));
 
 /**
- * Gives each cache the first named Region that is not its home. If none is named, a person at a terminal is asked. gdf
- * never chooses: a company may be bound to keep its data in certain countries.
+ * Assigns each cache the first specified Region that is not its home Region. If none is specified, prompts the user on
+ * a terminal. gdf never picks a Region itself, because data residency rules may apply.
  */
 export const withSecondRegions = async (
   caches: readonly Candidate[],
@@ -21,17 +23,19 @@ export const withSecondRegions = async (
 ): Promise<readonly Planned[]> => {
   const [first] = caches;
   if (!first && named.length > 0)
-    throw new UsageError('--backup-region is for caches without a Global Datastore: name them, or add --all');
+    throw new UsageError('--backup-region is for caches without a Global Datastore: specify them, or add --all');
   const regions = first && named.length === 0 && mayAsk ? await askFor(caches, first.cluster.region) : named;
   const planned = caches.map((cache) => ({ ...cache, away: regions.find((each) => each !== cache.cluster.region) }));
   if (regions.length > 0 && planned.every(({ away }) => away === undefined))
-    throw new UsageError(`${listOf(caches)} would be lost together with backups in ${regions[0]}: name another Region`);
+    throw new UsageError(
+      `${listOf(caches)} would be lost together with any backups in ${regions[0]}: specify a different Region`,
+    );
   return planned;
 };
 
 const askFor = async (caches: readonly Candidate[], home: string): Promise<readonly string[]> => {
-  terminal.say('', `Backups of ${listOf(caches)} need a second Region, where your application could run.`);
-  const answer = await terminal.ask('Type that Region, or nothing to fill it in later: ');
+  terminal.say('', `Backups of ${listOf(caches)} need a second Region in which your application could run.`);
+  const answer = await terminal.ask('Type the Region, or press Enter to fill it in later: ');
   return answer === '' ? [] : regionsIn(answer, home);
 };
 

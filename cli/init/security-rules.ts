@@ -3,27 +3,30 @@ import type { SecurityGroupRules, SecurityRule } from '../../functions/aws/ec2.t
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { type NamedCache, portOf } from './cache-hosts.ts';
 
-/** How our functions connect to a cache in one Region. They run in the cache's subnets. */
+/** A connection from the functions to a cache in one Region. The functions run in the cache's subnets. */
 export interface Connection {
   readonly region: string;
   readonly port: number;
   readonly subnets: readonly string[];
-  /** The security groups of the functions, and those of the cache. */
+  /** `from` lists the functions' security groups, and `to` lists the cache's. */
   readonly from: readonly string[];
   readonly to: readonly string[];
 }
 
-/** What EC2 has shown, by id. */
+/** The security groups and subnets that were read from EC2, keyed by ID. */
 export interface Firewall {
   readonly groups: ReadonlyMap<string, SecurityGroupRules>;
   /** The IPv4 CIDR block of each subnet. */
   readonly ranges: ReadonlyMap<string, string>;
 }
 
-/** A serverless cache announces a replica on this port, and a restore test tries it. */
+/** A serverless cache advertises a replica on this port, and restore tests connect to it. */
 const readerPort = 6380;
 
-/** One for each cache, Region and port. Where a restore would create the cluster, it gets the groups under `restore`. Pure. */
+/**
+ * Lists one connection per cache, Region and port. A cluster that a restore would create uses the groups under
+ * `restore`. Pure.
+ */
 export const connectionsOf = (config: ConfigInput, caches: readonly NamedCache[]): readonly Connection[] =>
   caches.flatMap(({ name, clusters }) =>
     Object.entries({ ...config.datastores, ...config.backups }[name]?.network ?? {}).flatMap(([region, network]) => {
@@ -36,7 +39,7 @@ export const connectionsOf = (config: ConfigInput, caches: readonly NamedCache[]
     }),
   );
 
-/** A line for each rule that a group lacks, and whether every connection could be judged. Pure. */
+/** Returns a line for each missing security group rule, and whether every connection could be evaluated. Pure. */
 export const missingRules = (
   connections: readonly Connection[],
   firewall: Firewall,
@@ -55,14 +58,14 @@ export const missingRules = (
 
 type Sides = ReturnType<typeof sidesOf>;
 
-/** `own` are the groups that need the rule, and `peers` those that it may name. */
+/** `own` lists the groups that need the rule, and `peers` lists the groups that the rule can reference. */
 const sidesOf = ({ from, to, ...connection }: Connection, direction: 'ingress' | 'egress') => ({
   ...connection,
   direction,
   ...(direction === 'ingress' ? { own: to, peers: from } : { own: from, peers: to }),
 });
 
-/** Undefined if that depends on something that was not read, such as a prefix list. */
+/** Undefined if the result depends on something that was not read, such as a prefix list. */
 const isAllowed = (sides: Sides, { groups, ranges }: Firewall): boolean | undefined => {
   const { own, peers, direction, port, subnets } = sides;
   const rules = own.flatMap((id) => groups.get(id)?.[direction] ?? []).filter((rule) => opens(rule, port));
@@ -81,7 +84,7 @@ const isAllowed = (sides: Sides, { groups, ranges }: Firewall): boolean | undefi
 const opens = ({ protocol, fromPort, toPort }: SecurityRule, port: number): boolean =>
   protocol === '-1' || (['tcp', '6'].includes(protocol) && fromPort <= port && port <= toPort);
 
-/** Whether one IPv4 CIDR block holds all of another. Only `0.0.0.0/0` is sure to hold an unknown one. */
+/** Whether one IPv4 CIDR block contains another. Only `0.0.0.0/0` is guaranteed to contain an unknown block. */
 const contains = (outer: string, inner = '0.0.0.0/0'): boolean => {
   const [[network = '', bits], [address = '', innerBits]] = [outer.split('/'), inner.split('/')];
   const list = new BlockList();

@@ -8,29 +8,29 @@ import type { Cluster } from './inventory.ts';
 import type { LeftOut } from './left-out.ts';
 import type { Protected } from './read-protected.ts';
 
-/** All caches of the account, by what can protect them. */
+/** All caches in the account, grouped by how they can be protected. */
 export interface Choices {
   readonly all: readonly Found[];
   readonly candidates: readonly Candidate[];
   readonly leftOut: readonly LeftOut[];
-  /** Whether the account has a Global Datastore, even one that could not be read. */
+  /** Whether the account has a Global Datastore, including one that could not be read. */
   readonly hasDatastore: boolean;
   readonly deployed: readonly Protected[];
-  /** The Regions in which `deployed` was looked for. */
+  /** The Regions that were searched to build `deployed`. */
   readonly withCaches: readonly string[];
 }
 
 interface Asked {
-  /** The names and ids that people typed. */
+  /** The names and IDs that the user specified. */
   readonly typed: readonly string[];
   readonly wantsAll: boolean;
   readonly deployment: string | undefined;
 }
 
 /**
- * What goes into the configuration. Beside a Global Datastore, other caches are taken only on request: a script that
- * runs `gdf init` would get new costs and new placeholders. Throws `UsageError` if a typed one cannot be taken, or if
- * other deployments have them all. Pure.
+ * Selects the caches to include in the configuration. If the account has a Global Datastore, other caches are included
+ * only on request, so that a script that runs `gdf init` does not get unexpected costs and placeholders. Throws
+ * `UsageError` if a specified cache cannot be included, or if all caches belong to other deployments. Pure.
  */
 export const select = (
   { all, candidates, leftOut, hasDatastore, deployed }: Choices,
@@ -63,15 +63,18 @@ export const select = (
   return { found, caches: caches.filter((each) => !hasNamesake(each, taken)) };
 };
 
-/** ElastiCache lets a serverless cache have the id of a cluster with nodes. One configuration cannot hold both. */
+/**
+ * ElastiCache allows a serverless cache to have the same ID as a node-based cluster, but one configuration cannot
+ * contain both.
+ */
 export const hasNamesake = ({ cluster }: Candidate, taken: readonly Cluster[]): boolean =>
   cluster.kind === 'serverless' &&
   taken.some((each) => each.kind !== 'serverless' && each.region === cluster.region && idOf(each) === idOf(cluster));
 
 export const onNamesake = ({ name }: Candidate): string =>
-  `this serverless cache has the id of another cache, so it needs a deployment of its own: ${gdf} init ${name} --deployment NAME`;
+  `this serverless cache has the same ID as another cache, so it needs its own deployment: ${gdf} init ${name} --deployment NAME`;
 
-/** A name stands for one cache. An id stands for its clusters in every Region. */
+/** A name matches one cache. An ID matches the clusters with that ID in every Region. */
 const cachesCalled = (
   word: string,
   { all, candidates, leftOut }: Pick<Choices, 'all' | 'candidates' | 'leftOut'>,
@@ -88,13 +91,13 @@ const cachesCalled = (
 };
 
 interface Selection {
-  /** The names that people typed. Without any, all datastores are wanted. */
+  /** The names that the user specified. If empty, all datastores are selected. */
   readonly typed: readonly string[];
-  /** What the account's other deployments protect. */
+  /** The caches that other deployments in the account protect. */
   readonly foreign: readonly Protected[];
 }
 
-/** Throws `UsageError` if other deployments have all these Global Datastores, or a typed one. */
+/** Throws `UsageError` if a specified Global Datastore, or every Global Datastore, belongs to another deployment. */
 const selectAmong = (all: readonly Found[], { typed, foreign }: Selection): readonly Found[] => {
   const nameOf = (one: Found): string => uniqueName(one, all);
   const wanted = all.filter((one) => typed.length === 0 || typed.includes(nameOf(one)) || typed.includes(one.id));
@@ -108,6 +111,6 @@ const selectAmong = (all: readonly Found[], { typed, foreign }: Selection): read
 const takenBy = (owners: readonly Protected[], kind: string): UsageError => {
   const owned = owners.map(({ name, deployment }) => `${name} belongs to ${deploymentText(deployment)}`);
   return new UsageError(
-    `${owned.join(', and ')}. A ${kind} and its name can be in one deployment only: see docs/deployments.md#move-a-datastore`,
+    `${owned.join(', and ')}. A ${kind} and its name can belong to only one deployment: see docs/deployments.md#move-a-datastore`,
   );
 };

@@ -3,23 +3,24 @@ import { loginMembers, names, type PlainMember } from '../../functions/contract/
 import type { ContainerUses, FixedHost } from './cache-uses.ts';
 import { type CacheClient, readsHost, usesHost } from './choose-services.ts';
 
-/** What must change in a container's definition, so that a restart brings it the new host. */
+/** The changes that a container definition needs so that it picks up the new endpoint on restart. */
 export interface Change {
   /** The variables to remove from `environment`. */
   readonly moved: readonly string[];
-  /** The entries that `secrets` must have. */
+  /** The entries that `secrets` must contain. */
   readonly secrets: readonly { readonly name: string; readonly valueFrom: string }[];
-  /** What no single parameter can replace. */
+  /** Instructions for values that a single parameter cannot replace. */
   readonly notes: readonly string[];
 }
 
-/** The change of each container that needs one. Pure. */
+/** Lists the required changes for each container that needs any. Pure. */
 export const changesOf = (
   client: CacheClient,
   config: ConfigInput,
 ): readonly { readonly container: string; readonly change: Change }[] => {
   const { cache, region } = client;
-  // Beside our parameter, a member's own reader endpoint is there on purpose, and works after every failover.
+  // If a service already reads a failover parameter, its use of the local member's reader endpoint is intentional and
+  // keeps working after a failover.
   const isLocalReader = ({ host }: FixedHost): boolean =>
     Object.hasOwn(config.datastores, cache) && host.member === 'reader' && host.cluster.region === region;
   const stays = (fixed: FixedHost): boolean => readsHost(client) && isLocalReader(fixed);
@@ -36,7 +37,7 @@ export const hasIamLogin = ({ datastores, backups }: ConfigInput, cache: string)
 
 const missingLogin = ({ containers }: CacheClient): readonly PlainMember[] => {
   const members = containers.flatMap(({ reads }) => reads.map(({ member }) => member));
-  // The JSON parameter has everything.
+  // The JSON parameter contains all values.
   return members.includes('endpoint') ? [] : loginMembers.filter((member) => !members.includes(member));
 };
 
@@ -49,7 +50,7 @@ const changeOf = (
     typeof place === 'object' && replacement ? [entry(place.variable, replacement)] : [],
   );
   const pinned = reads.filter(({ isPinned }) => isPinned);
-  // The name of the cache keeps the variables of two caches apart.
+  // The cache name is used as a prefix so that the variables of two caches do not collide.
   const forLogin = login.map((member) => entry(`${cache}_${member}`.toUpperCase().replaceAll('-', '_'), member));
   return {
     moved: moved.map(({ name }) => name).sort(),
@@ -63,7 +64,7 @@ const changeOf = (
       ...new Set(fixed.filter(({ replacement }) => !replacement).map((each) => onComposed(each, cache))),
       ...pinned.map(
         ({ variable }) =>
-          `${variable} names a version of the parameter, or the parameter of another Region or account: replace its entry.`,
+          `${variable} references a specific parameter version, or a parameter in another Region or account. Replace its entry.`,
       ),
       ...(forLogin.length > 0
         ? [`Sign each IAM token with ${forLogin.map(({ name }) => name).join(' and ')}: see docs/clients.md#the-login`]
@@ -75,8 +76,8 @@ const changeOf = (
 const onComposed = ({ place, host: { member } }: FixedHost, cache: string): string => {
   const parts = `${names.plainParameter(cache, member)} and ${names.plainParameter(cache, 'port')}`;
   if (typeof place === 'string')
-    return `The ${place} has a host of the cache. Add ${parts} to "secrets", and use those variables there, through a shell.`;
+    return `The ${place} contains a cache host name. Add ${parts} to "secrets", and expand those variables in it through a shell.`;
   return member === 'reader'
-    ? `${place.variable} has more than the reader's host. Build it from ${parts} when the container starts: see docs/url.md`
-    : `No parameter has the form of ${place.variable}, which may hold a password or a database number. Build it from ${names.plainParameter(cache, 'url')} when the container starts: see docs/url.md`;
+    ? `${place.variable} contains more than the reader host name. Build it from ${parts} when the container starts: see docs/url.md`
+    : `No parameter matches the format of ${place.variable}, which may contain a password or a database number. Build it from ${names.plainParameter(cache, 'url')} when the container starts: see docs/url.md`;
 };

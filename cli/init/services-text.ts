@@ -9,15 +9,16 @@ import { onPeering } from './config-text.ts';
 import { type Change, changesOf, hasIamLogin } from './service-changes.ts';
 
 const notSearched =
-  'gdf cannot see hosts in secrets, files or images, and searches only ECS services. For your other clients, see docs/deploy.md#connect-your-applications';
+  'gdf searches only ECS services and cannot detect hosts in secrets, files or images. For your other clients, see docs/deploy.md#connect-your-applications';
 
-/** What was found among the ECS services, what to paste into each, and in which order. Pure. */
+/** Describes the ECS services that were found, what to paste into each one, and the order of the changes. Pure. */
 export const servicesText = (clients: readonly CacheClient[], config: ConfigInput): readonly Line[] => {
   const listed = clients.filter(({ whyUnlisted }) => whyUnlisted === undefined);
   const unfound = Object.keys({ ...config.datastores, ...config.backups }).filter(
     (name) => !clients.some(({ cache }) => cache === name),
   );
-  const none = unfound.length > 0 ? `gdf found no host of ${unfound.join(', ')} in a task definition. ` : '';
+  const none =
+    unfound.length > 0 ? `gdf did not find an endpoint of ${unfound.join(', ')} in any task definition. ` : '';
   return [
     ...[...Map.groupBy(listed, ({ cache }) => cache)].flatMap(([cache, these]) => onCache(cache, these, config)),
     ...onUnlisted(clients),
@@ -40,7 +41,7 @@ const onCache = (cache: string, clients: readonly CacheClient[], config: ConfigI
   const roleless = clients.filter((each) => !each.hasExecutionRole && !ready.includes(each));
   return [
     '',
-    { text: `ECS services that use ${cache}, listed in its ecsServices:`, style: 'strong' },
+    { text: `ECS services that use ${cache} (added to its ecsServices):`, style: 'strong' },
     ...(Object.hasOwn(config.datastores, cache) ? [at(2, onPeering)] : []),
     ...(ready.length > 0 ? [item(`No change is needed in ${named(ready)}`)] : []),
     ...blocks.flatMap((same) => [item(named(same)), ...same.slice(0, 1).flatMap(({ change }) => changeText(change))]),
@@ -61,7 +62,10 @@ const changeText = ({ moved, secrets, notes }: Change): readonly Line[] => {
   ];
 };
 
-/** One role often serves several Regions, and no parameter of ours holds a secret. */
+/**
+ * The Region is a wildcard because one role often serves several Regions, and none of these parameters contains a
+ * secret.
+ */
 const statement = (cache: string, { account, regions: [region = ''] }: ConfigInput): readonly Line[] =>
   [
     '{"Effect": "Allow", "Action": "ssm:GetParameters", "Resource":',
@@ -73,7 +77,7 @@ const onUnlisted = (clients: readonly CacheClient[]): readonly Line[] => {
   if (unlisted.length === 0) return [];
   return [
     '',
-    { text: 'ECS services that use a cache, but will not be restarted:', style: 'strong' },
+    { text: 'ECS services that use a cache but will not be restarted:', style: 'strong' },
     ...[...Map.groupBy(unlisted, ({ cache, whyUnlisted }) => `for ${cache}: ${whyUnlisted}`)].map(([why, these]) =>
       item(`${named(these)}, ${why}`),
     ),
@@ -83,29 +87,32 @@ const onUnlisted = (clients: readonly CacheClient[]): readonly Line[] => {
 const steps = (listed: readonly CacheClient[], config: ConfigInput): readonly Line[] => {
   const changed = listed.filter((client) => changesOf(client, config).length > 0);
   const paging = 'An hour after the deployment, RestartWouldFail pages you for each listed service that';
-  if (changed.length === 0) return ['', `${paging} cannot be restarted. ${gdf} ready names them at once.`];
-  // Only `ecsServices` brings the parameters of an IAM login.
+  if (changed.length === 0) return ['', `${paging} cannot be restarted. ${gdf} ready lists them immediately.`];
+  // The IAM authentication parameters are created only if `ecsServices` is set.
   const canWait = !changed.some(({ cache }) => hasIamLogin(config, cache));
   const longer = canWait
-    ? 'If you need longer, deploy with plainParameters: true in place of ecsServices until step 2 is done.'
-    : 'If you need longer, list only the services that you change now.';
+    ? 'If you need more time, deploy with plainParameters: true instead of ecsServices until step 2 is done.'
+    : 'If you need more time, list only the services that you are changing now.';
   return [
     '',
     { text: 'Change the services in this order:', style: 'strong' },
     ...[
-      'Deploy this configuration. Its parameters exist two minutes later. A task that reads one earlier does not start.',
-      'Change the execution roles, then the task definitions, and deploy the services.',
+      'Deploy this configuration. Its parameters are created within two minutes. Until then, a task that reads one fails to start.',
+      'Update the execution roles, then update the task definitions and deploy the services.',
       `Check them with ${gdf} ready`,
     ].map((text, index) => [`  ${index + 1}. `, hang, text]),
     [
       '  ',
       hang,
-      { text: `${paging} does not read its parameter yet, or cannot be restarted. ${longer}`, style: 'warn' },
+      { text: `${paging} does not read its parameter yet or cannot be restarted. ${longer}`, style: 'warn' },
     ],
   ];
 };
 
-/** Such as `production/web, production/api (container app) in us-east-1; production/web in us-west-2`. */
+/**
+ * Formats a list of services, such as
+ * `production/web, production/api (container app) in us-east-1; production/web in us-west-2`.
+ */
 const named = (clients: readonly (CacheClient & { readonly detail?: string | undefined })[]): string =>
   [...Map.groupBy(clients, ({ region }) => region)]
     .map(([region, these]) => {

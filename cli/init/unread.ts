@@ -2,19 +2,19 @@ import type { Region } from '../../functions/contract/region.ts';
 import { isThrottled } from '../../functions/shared/call-result.ts';
 import { explain, isRejected, type Place } from '../failure.ts';
 
-/** Something that `gdf init` could not read, and the failure. Route 53 has no Region. */
+/** A resource that `gdf init` could not read, and the error. `region` is absent for Route 53. */
 export interface Unread {
   readonly what: string;
   readonly region?: Region;
   readonly detail: string;
 }
 
-/** More Regions are counted, not named: a policy may deny dozens of them. */
+/** Above this limit, Regions are counted instead of listed, because a policy may deny dozens of them. */
 const maxNamed = 5;
 
 /**
- * One line for each thing that could not be read, with each cause once. If the line only counts Regions that may have
- * caches, it names those among `reached` that were read. Pure.
+ * Returns one line per unreadable resource, listing each cause once. If a line only counts Regions that may have
+ * caches, it also lists the Regions in `reached` that were read. Pure.
  */
 export const describeUnread = (
   all: readonly Unread[],
@@ -25,13 +25,13 @@ export const describeUnread = (
     const causes = [...Map.groupBy(failures, (failure) => causeOf(failure, place))];
     const isHiding = causes.some(([why, { length }]) => length > maxNamed && why !== notEnabled);
     const read = reached.filter((region) => !failures.some((failure) => failure.region === region));
-    const listed = causes.map(([why, those]) => `${placeOf(those)}: ${why}`).join('; nor');
-    return `Could not read ${what}${listed}${isHiding && read.length > 0 ? `. Read only in ${read.join(', ')}` : ''}`;
+    const listed = causes.map(([why, those]) => `${placeOf(those)}: ${why}`).join('; also');
+    return `Could not read ${what}${listed}${isHiding && read.length > 0 ? `. The read succeeded only in ${read.join(', ')}` : ''}`;
   });
 
-const notEnabled = 'the credentials are not accepted there, as in a Region that the account has not enabled';
+const notEnabled = 'the credentials were rejected, which can mean that the Region is not enabled for the account';
 
-/** Names no Region, not even in an ARN, so that Regions that fail alike have the same words. */
+/** Removes the Region name, even from ARNs, so that identical failures in different Regions produce the same text. */
 const causeOf = ({ region, detail }: Unread, place: Omit<Place, 'region'>): string => {
   if (region === undefined) return explain(detail, { ...place, region: 'Route 53' });
   if (isRejected(detail)) return notEnabled;
@@ -49,8 +49,8 @@ const placeOf = (failures: readonly Unread[]): string => {
 };
 
 /**
- * Repeats a call that is still throttled after the SDK's own attempts and pauses. The quotas are those of the whole
- * account: Route 53 takes five requests a second.
+ * Retries a call that is still throttled after the SDK's own retries and backoff. Quotas apply to the whole account.
+ * For example, Route 53 allows five requests per second.
  */
 export const despiteThrottling = async <T>(call: () => Promise<T>, repetitions = 3): Promise<T> => {
   try {

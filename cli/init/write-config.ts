@@ -46,12 +46,12 @@ interface Wanted extends Access {
   readonly output: 'text' | 'json';
 }
 
-/** Longer than for other commands, because a large account has many pages and `init` is not urgent. */
+/** Longer than for other commands, because a large account returns many pages and `init` is not urgent. */
 const minSeconds = 15;
 
 /**
- * Writes a configuration for the account's caches, whatever else could not be read. Returns the exit status:
- * 1 if the user must complete it.
+ * Writes a configuration for the account's caches, even if some resources could not be read. Returns the exit status,
+ * which is 1 if the user must complete the file.
  */
 export const writeConfig = async (
   wanted: Omit<Wanted, 'to'> & { readonly to?: string },
@@ -59,10 +59,10 @@ export const writeConfig = async (
 ): Promise<number> => {
   const { deployment, to = configFileOf(deployment), region, backupRegion, all, dryRun, output, ...access } = wanted;
   refuseInvalid(deployment);
-  if (all && typed.length > 0) throw new UsageError('give either names or --all');
+  if (all && typed.length > 0) throw new UsageError('specify either names or --all');
   if (!dryRun) refuseUnwritable(to);
   const regions = awsRegions[partitionOf(region) ?? ''];
-  if (!regions) throw new UsageError(`--region: '${region}' is not an AWS Region that this version knows`);
+  if (!regions) throw new UsageError(`--region: '${region}' is not an AWS Region that this version recognises`);
   const backupRegions = backupRegion === undefined ? [] : regionsIn(backupRegion, region);
   const aws = { ...(await reachAws(access, [region])), inTime: within(Math.max(minSeconds, access.timeout ?? 0)) };
   const place = { region, account: 'unknown', profile: access.profile, isBeforeDeployment: true };
@@ -71,7 +71,7 @@ export const writeConfig = async (
     throw new UsageError(explain(signedIn.detail, place));
   const whose = signedIn.outcome === 'answered' ? `account ${signedIn.value}` : 'the account';
 
-  terminal.say(`Searching ${regions.length} Regions for the caches of ${whose}.`);
+  terminal.say(`Searching ${regions.length} Regions for caches in ${whose}.`);
   const { estates, choices, warnings } = await search(aws, { regions, place });
   warn(warnings);
   const { found, caches } = select(choices, { typed, wantsAll: all === true, deployment });
@@ -82,12 +82,12 @@ export const writeConfig = async (
   const mayAsk = process.stdin.isTTY && process.stderr.isTTY && output === 'text';
   const planned = await withSecondRegions(caches, { named: backupRegions, mayAsk });
   if (signedIn.outcome !== 'answered')
-    warn(describeUnread([{ what: 'the account from STS', region, detail: signedIn.detail }], place));
+    warn(describeUnread([{ what: 'the account ID from STS', region, detail: signedIn.detail }], place));
   const account = valueIfAnswered(signedIn) ?? ownerOf(estates);
   return complete(aws, { estates, choices, found, planned, account, place }, { ...wanted, to });
 };
 
-/** What goes into the configuration, and the account around it. */
+/** The selected caches and the account that they are in. */
 interface Taken {
   readonly estates: readonly RegionEstate[];
   readonly choices: Choices;
@@ -97,18 +97,18 @@ interface Taken {
   readonly place: Place;
 }
 
-/** Completes the configuration, delivers it, and says what is left to do. Returns the exit status. */
+/** Builds and outputs the configuration, and prints the remaining steps. Returns the exit status. */
 const complete = async (aws: Aws, taken: Taken, wanted: Wanted): Promise<number> => {
   const { estates, choices, found } = taken;
   const { draft, near, deployed, ...read } = await compose(aws, taken, wanted);
   const { clients, rules } = await readConnections(aws, taken, { draft, records: read.records });
   const config = withServices(draft, clients);
   deliver(config, wanted, found);
-  sayList('Chosen for you:', choicesIn(config, { ...read, found, estates, areRulesKnown: rules.isComplete }));
-  sayList('Worth adding:', worthAdding(config));
+  sayList('Settings that gdf chose:', choicesIn(config, { ...read, found, estates, areRulesKnown: rules.isComplete }));
+  sayList('Consider adding:', worthAdding(config));
   terminal.say(...servicesText(clients, config));
   sayList(
-    'Security group rules that the functions need. Add each where you define its group, or run its command:',
+    'Security group rules that the functions need. Add each rule to the definition of its group, or run the command shown:',
     rules.lines,
   );
   const problems = [...problemsOf(config), ...onTakenNames(near, config), ...openChoicesIn(config, { ...read, found })];
@@ -118,7 +118,7 @@ const complete = async (aws: Aws, taken: Taken, wanted: Wanted): Promise<number>
   return problems.length > 0 ? 1 : 0;
 };
 
-/** Reads what else the configuration needs, and composes it without `ecsServices`. */
+/** Reads the remaining inputs and builds the configuration without `ecsServices`. */
 const compose = async (aws: Aws, taken: Taken, wanted: Wanted) => {
   const { estates, choices, found, planned, account, place } = taken;
   const aways = [...new Set(planned.flatMap(({ away }) => away ?? []))];
@@ -148,7 +148,10 @@ const compose = async (aws: Aws, taken: Taken, wanted: Wanted) => {
   return { draft, near, deployed, records, caches, isAllDnsRead: unread.length === 0 };
 };
 
-/** Reads what connects to the caches: the user's ECS services, and our functions through their security groups. */
+/**
+ * Reads everything that connects to the caches: the user's ECS services, and the security groups that the functions
+ * use.
+ */
 const readConnections = async (
   aws: Aws,
   { choices, found, planned, account, place }: Taken,
@@ -175,7 +178,7 @@ const nothingIn = (
   const searched = estates.filter(
     ({ globals, unlisted = [] }) => globals !== undefined && unlisted.length === 0,
   ).length;
-  const nor = choices.candidates.length > 0 ? '' : ', and no cache for `backups`,';
+  const nor = choices.candidates.length > 0 ? '' : ' and no cache that can be backed up';
   return `no Global Datastore with a standby${nor} was found in ${whose}; ${searched} of ${regions.length} Regions could be searched`;
 };
 
@@ -190,7 +193,7 @@ const refuseUnwritable = (to: string): void => {
   if (!existsSync(dirname(resolve(to)))) throw new UsageError(`--to: there is no folder ${dirname(resolve(to))}`);
   if (existsSync(to))
     throw new UsageError(
-      `${to} exists already: remove it, or name another file with --to. For another deployment, add --deployment NAME`,
+      `${to} already exists: remove it, or specify a different file with --to. For another deployment, add --deployment NAME`,
     );
 };
 
@@ -205,13 +208,13 @@ const deliver = (
   if (!dryRun) write(to, text);
   terminal.say('');
   if (output === 'json') terminal.printData(config);
-  // Source code is not fitted to the terminal, because the rest of a broken comment would be code.
+  // Do not wrap source code to the terminal width, because the continuation of a wrapped comment would become code.
   else if (dryRun) for (const line of linesOf(text.trimEnd())) process.stdout.write(`${rendered(line, false)}\n`);
   else terminal.print(`Wrote ${to} with ${namesOf(config).join(', ')}.`);
   if (dryRun) terminal.say('This was a dry run. No file was written.');
 };
 
-/** The account in the ARN of a cluster. */
+/** Extracts the account ID from a cluster ARN. */
 const ownerOf = (estates: readonly RegionEstate[]): string =>
   estates
     .flatMap(({ clusters }) => clusters)
@@ -222,11 +225,13 @@ const write = (file: string, text: string): void => {
   try {
     writeFileSync(file, text, { flag: 'wx' });
   } catch (cause) {
-    throw new UsageError(`${file} cannot be written (${Object(cause).code}): name another file with --to`, { cause });
+    throw new UsageError(`${file} cannot be written (${Object(cause).code}): specify a different file with --to`, {
+      cause,
+    });
   }
 };
 
-/** The module from which the configuration imports `defineConfig`. This repository cannot import its own package. */
+/** The module that the configuration imports `defineConfig` from. This repository cannot import its own package. */
 const importedFrom = (): string => {
   const manifest = existsSync('package.json') ? parseJson(readFileSync('package.json', 'utf8')) : undefined;
   const isCheckout = Object(manifest).name === 'global-datastore-failover';

@@ -9,13 +9,13 @@ import type { Ended } from '../runs/run-workflow.ts';
 import type { Session } from '../session.ts';
 import type { Move, Reporter } from './move.ts';
 
-/** A backup that a move has made. */
+/** A backup that was created for a move. */
 export interface Made {
   readonly backup: string;
   readonly dataFrom: string;
 }
 
-/** Makes a backup that has every write from before this call, from the primary node if possible. */
+/** Creates a backup that includes every write from before this call, using the primary node if possible. */
 export const backUpNow = async (
   session: Session,
   { name, from, reporter }: Move & { readonly reporter: Reporter },
@@ -32,13 +32,13 @@ const warningOfLag = (run: Ended, reporter: Reporter): Ended => {
 };
 
 /**
- * What to check if a snapshot may be of a replica all the same: with cluster mode ElastiCache chooses the nodes, and an
- * older release always takes a replica. Pure.
+ * Returns a warning if the snapshot may still have been taken from a replica. In cluster mode, ElastiCache chooses the
+ * nodes, and older releases always use a replica. Pure.
  */
 export const lagWarning = ({ backup, manifest }: Partial<BackupState>): string | undefined => {
   if (!backup?.source || !manifest || backup.source.replicas === 0) return undefined;
   if (backup.fromPrimary && !backup.source.cluster && !manifest.fromReplica) return undefined;
-  return `${backup.name} may be a snapshot of replicas, which lacks the last writes if they lagged. Before you delete ${backup.source.replicationGroupId}, check that its metric ReplicationLag was near zero at ${dateOf(manifest.dataFrom)}.`;
+  return `${backup.name} may have been taken from replicas, so it is missing the last writes if they were lagging. Before you delete ${backup.source.replicationGroupId}, check that its ReplicationLag metric was near zero at ${dateOf(manifest.dataFrom)}.`;
 };
 
 const maxWaitMs = hourMs;
@@ -49,7 +49,7 @@ interface Awaiting extends Pick<Move, 'name'> {
   readonly reporter: Pick<Reporter, 'say'>;
 }
 
-/** Waits until S3 has copied the backup. Returns why gdf gave up, or undefined. */
+/** Waits until S3 has replicated the backup. Returns the reason if gdf gives up, and undefined otherwise. */
 export const waitForCopy = async (
   session: Session,
   { name, to: { region: to }, reporter }: Awaiting,
@@ -60,9 +60,9 @@ export const waitForCopy = async (
   for (;;) {
     const { found } = await readStoredIn(session, { region: to, name });
     const copy = found.outcome === 'answered' ? chooseBackup(found.value, made.backup) : undefined;
-    // Both Regions may have made a backup in that minute, and a restore takes its own.
+    // Both Regions may have created a backup in the same minute, in which case a restore uses the local one.
     if (copy && 'manifest' in copy)
-      return copy.manifest.dataFrom === made.dataFrom ? undefined : `${to} has another backup called ${made.backup}`;
+      return copy.manifest.dataFrom === made.dataFrom ? undefined : `${to} has a different backup named ${made.backup}`;
     const state =
       found.outcome === 'answered'
         ? `${made.backup} is not complete in ${to}`

@@ -21,7 +21,7 @@ import type { Line } from '../text.ts';
 import type { Made } from './fresh-backup.ts';
 import { commandsOf, type Ending, isWell, type Move, type Offer, placeIn } from './move.ts';
 
-/** What a move would do. The notes of its dry run are left out, because they describe an older backup. Pure. */
+/** Describes what a move would do. Omits the dry run's notes, because they describe an older backup. Pure. */
 export const planned = (
   move: Move,
   { manifest, order, findings = [], lastPass }: Partial<Restoration>,
@@ -32,33 +32,36 @@ export const planned = (
   const older = olderClusters(move, reading);
   const { warnings, notes } = caveatsOf(move, 'offered');
   const lost = manifest && order ? lostSettings(manifest, order) : [];
-  // The new backup will have the present layout, and its copy is awaited.
+  // The new backup will have the current layout, and the move waits for its copy.
   const found = findings.filter(({ subject }) => !['layout', 'newerBackup'].includes(subject));
   return {
     outcome: 'planned',
     hasWarnings: found.some(isWarning),
-    summary: `Dry run: ${found.some(isWarning) ? 'the move would start, but read the warnings' : 'nothing was found against the move'}. Nothing changed.`,
+    summary: `Dry run: ${found.some(isWarning) ? 'the move would start, but review the warnings' : 'no blockers were found'}. Nothing changed.`,
     facts: [
-      `The move backs up ${from.id} in ${from.region}, restores that as ${to.id} in ${to.region}${order?.nodeType ? ` on ${order.nodeType}` : ''}, and moves the clients there.`,
+      `The move backs up ${from.id} in ${from.region}, restores it as ${to.id} in ${to.region}${order?.nodeType ? ` on ${order.nodeType}` : ''}, and moves the clients there.`,
       ...warnings,
       ...older.map(
-        ({ id }) => `The older cluster ${id} in ${to.region} stays as it is, and the move takes none of its keys.`,
+        ({ id }) =>
+          `The older cluster ${id} in ${to.region} is left unchanged, and its keys are not included in the move.`,
       ),
-      'What clients write after the snapshot is lost. To lose nothing, stop your writers until they have moved.',
+      'Writes after the snapshot will be lost. To avoid data loss, stop your writers until they have been moved.',
       ...notes,
-      ...(hasServices(cache) ? ['What the ECS services write until their restart is lost too.'] : []),
-      ...(lost.length > 0 ? [`The restored cluster lacks what the cache had: ${lost.join(', ')}.`] : []),
+      ...(hasServices(cache) ? ['Anything that the ECS services write before they restart will also be lost.'] : []),
+      ...(lost.length > 0
+        ? [`The restored cluster will not have these settings from the original cache: ${lost.join(', ')}.`]
+        : []),
       ...found.map(({ detail }) => storedAdvice(ended(detail))),
       ...(lastPass ? [`A restore test ${describePass(lastPass, now)}.`] : []),
     ],
     offers: [
-      ...older.map((each): Offer => [`To see what ${each.id} holds`, commandsOf({ ...move, to: each }).compare]),
-      ['To move it', commandsOf(move).again],
+      ...older.map((each): Offer => [`To see what ${each.id} contains`, commandsOf({ ...move, to: each }).compare]),
+      ['To start the move', commandsOf(move).again],
     ],
   };
 };
 
-/** The other cluster in the target Region, if clients come from another Region. */
+/** Returns the other cluster in the target Region, if clients are moving from a different Region. */
 const olderClusters = ({ cache, from, to }: Move, reading: CacheReading): readonly Move['to'][] => {
   const beside = from.region === to.region ? undefined : besideOf(cache, to);
   return beside && viewOf(reading, beside) ? [beside] : [];
@@ -69,31 +72,31 @@ interface Arrival extends Made {
   readonly reading: CacheReading;
 }
 
-/** What remains to do after a move. Pure. */
+/** Describes a completed move and the remaining steps. Pure. */
 export const moved = (move: Move, { backup, dataFrom, report, reading }: Arrival): Ending => {
   const { degraded, endpoint, closedAt } = report;
   const { name, cache, from, to } = move;
   const { id } = from;
-  const restart = `${degraded.length > 0 ? 'When a page says that the record follows, restart' : 'Restart'} the clients that keep their connections: they still use ${id}. Then start the writers that you stopped.`;
+  const restart = `${degraded.length > 0 ? 'After a page confirms that the DNS record has been updated, restart' : 'Restart'} any clients that keep connections open, because they are still using ${id}. Then start the writers that you stopped.`;
   const { warnings, notes } = caveatsOf(move, 'done', [stating('RestartClients', restart)]);
-  // Clients of a DNS record that has not followed still use the old cluster.
+  // If the DNS record was not updated, DNS clients still use the old cluster.
   const isUnused = degraded.length === 0 && viewOf(reading, from)?.globalReplicationGroupId === undefined;
   const deletion: Offer = [
-    `AWS still bills ${id}. Once the metric SetTypeCmds stays at zero on each of its primary nodes, delete it`,
+    `You are still charged for ${id}. When the SetTypeCmds metric stays at zero on each of its primary nodes, delete it`,
     deletionWithSnapshot({ ...from, kind: viewOf(reading, from)?.kind }, new Date(closedAt)),
   ];
   return {
     outcome: 'moved',
     hasWarnings: degraded.length > 0,
-    summary: `${name} has moved to ${placeIn(move, to)}, with the data of ${dateOf(dataFrom)}. ${leftToDo}`,
+    summary: `${name} has moved to ${placeIn(move, to)}, with data as of ${dateOf(dataFrom)}. ${leftToDo}`,
     facts: [
       `The parameter points to ${endpoint}.`,
       ...warnings,
-      ...degraded.map((each) => `Not done: ${ended(each)} Clients of the DNS record still use ${id}.`),
-      `What clients wrote to ${id} after the backup ${backup} has not moved.`,
+      ...degraded.map((each) => `Not done: ${ended(each)} DNS clients are still using ${id}.`),
+      `Data written to ${id} after backup ${backup} was not moved.`,
       restart,
       ...(hasServices(cache)
-        ? [`The listed ECS services write to ${id} until their restart, which takes minutes.`]
+        ? [`The listed ECS services will keep writing to ${id} until they restart, which takes several minutes.`]
         : []),
       ...notes,
       ...olderClusters(move, reading).map(
@@ -105,20 +108,20 @@ export const moved = (move: Move, { backup, dataFrom, report, reading }: Arrival
   };
 };
 
-/** A move that has stopped offers the way on, so it needs the warning of its plan too. Pure. */
+/** A stopped move suggests how to continue, so it must repeat the connectivity warning from its plan. Pure. */
 export const withPathWarning = (move: Move, ending: Ending): Ending =>
   isWell(ending.outcome) || !ending.offers?.length
     ? ending
     : { ...ending, facts: [...(ending.facts ?? []), ...caveatsOf(move, 'offered').warnings] };
 
-/** A move prints no page of its own, but has the same caveats. */
+/** A move does not print its own page, but it has the same caveats. */
 const caveatsOf = ({ name, cache, from, to }: Move, stage: 'offered' | 'done', todos?: readonly Advice[]): Lead =>
   leadOf(
     { datastore: name, clients: { state: 'unchecked' }, todos, move: { stage, from: from.region, to: to.region } },
     cache,
   );
 
-/** The end of a move for people. What stopped it comes before the way on. Pure. */
+/** Formats the result of a move for the terminal. If the move stopped, the reason comes before the next steps. Pure. */
 export const endingLines = (
   { outcome, summary, page, facts = [], offers = [] }: Ending,
   session: Session,

@@ -6,34 +6,34 @@ import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
 import type { Request, Workflow } from '../runs/run-workflow.ts';
 
-/** A move on purpose: the clients of a cache go to another cluster, with the data of a new backup. */
+/** A planned migration, which moves a cache's clients to another cluster that is restored from a new backup. */
 export interface Move {
   readonly name: string;
   readonly cache: BackedUpCache;
   readonly from: Cluster;
   readonly to: Cluster;
-  /** The node type, the reason and the name that people gave. */
+  /** The node type, reason and name that the user specified. */
   readonly request: Request;
 }
 
-/** Where a move reports its progress: on a terminal of its own, or among other moves. */
+/** Reports the progress of a move, either on its own or as one of several moves. */
 export interface Reporter {
   readonly onStep: (number: 1 | 2 | 3 | 4, title: string) => void;
   readonly say: (text: string) => void;
   readonly warn: (text: string) => void;
-  /** Decides how the runs of a workflow are shown. */
+  /** Controls how a workflow's runs are displayed. */
   readonly following: (workflow: Workflow) => Workflow;
 }
 
-/** A command of gdf or of the AWS CLI, and what it is for. */
+/** A suggested gdf or AWS CLI command and its purpose. */
 export type Offer = readonly [why: string, command: Advice];
 
-/** How a move ended, or why it cannot go on. */
+/** The result of a move, or the reason why it cannot continue. */
 export interface Ending {
   readonly outcome: 'moved' | 'planned' | 'held' | 'failed';
   readonly summary: string;
   readonly hasWarnings?: boolean;
-  /** The page of the run with which it ended. */
+  /** The page from the move's last run. */
   readonly page?: Page;
   readonly facts?: readonly Advice[];
   readonly offers?: readonly Offer[];
@@ -43,11 +43,11 @@ export const isWell = (outcome: Ending['outcome']): boolean => outcome === 'move
 
 export const held = (cause: string, ...offers: readonly Offer[]): Ending => ({
   outcome: 'held',
-  summary: `gdf moved no clients: ${cause}.`,
+  summary: `gdf did not move the clients: ${cause}.`,
   offers,
 });
 
-/** The commands with which people start a move again, or finish it step by step. */
+/** The commands for restarting a move or completing it step by step. */
 export const commandsOf = ({ name, cache, to, request: { nodeType } }: Move) => {
   const [region, clusterId] = [to.region, idIfNeeded(cache, to)];
   return {
@@ -60,6 +60,6 @@ export const commandsOf = ({ name, cache, to, request: { nodeType } }: Move) => 
   };
 };
 
-/** A cluster of a move for people: its Region, with its id if the Region has two. */
+/** Describes a cluster by its Region, adding its ID if the Region has two clusters. */
 export const placeIn = ({ cache }: Pick<Move, 'cache'>, cluster: Cluster): string =>
   placeOf({ region: cluster.region, id: idIfNeeded(cache, cluster) });

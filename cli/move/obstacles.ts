@@ -26,9 +26,9 @@ import { clusterInUse, seenClusters, viewOf } from '../caches/cache-clusters.ts'
 import type { CacheReading } from '../caches/read-cache.ts';
 import { commandsOf, type Ending, held, type Move, type Offer } from './move.ts';
 
-/** What stops a move. Each function is pure, and returns undefined if the move may go on. */
+/** The preconditions of a move. Each function is pure and returns undefined if the move can proceed. */
 
-/** Why not even a dry run starts. */
+/** Finds a blocker that prevents even a dry run. */
 export const whyNotNow = (move: Move, reading: CacheReading): Ending | undefined => {
   const { name, cache, to } = move;
   const inUse = clusterInUse(reading);
@@ -36,14 +36,14 @@ export const whyNotNow = (move: Move, reading: CacheReading): Ending | undefined
   if (isSame(inUse, to))
     return spareIn(cache, to.region) === undefined
       ? held(
-          `they use ${to.region} already. A move to ${other} needs --region ${other}, and one within ${to.region} a spare`,
+          `they already use ${to.region}. To move them to ${other}, add --region ${other}. A move within ${to.region} requires a spare`,
         )
-      : held(`${other} has not reported the spare of ${to.region}`, ['To see why', gdfCommand('ready', name)]);
+      : held(`${other} has not reported the spare in ${to.region}`, ['To see why', gdfCommand('ready', name)]);
   const unread = unreadIn(reading);
-  if (unread) return held(`a move needs both Regions, and ${unread} could not be read`, look(move));
-  if (inUse === undefined) return held(`no parameter of ${name} names a cluster`, look(move));
+  if (unread) return held(`a move requires both Regions, but ${unread} could not be read`, look(move));
+  if (inUse === undefined) return held(`no parameter for ${name} points to a cluster`, look(move));
   if (viewOf(reading, inUse)?.status === 'deleting')
-    return held(`${inUse.id} is being deleted, and ElastiCache makes no backup of it`, look(move));
+    return held(`${inUse.id} is being deleted, so ElastiCache cannot back it up`, look(move));
   if (reading.isUnproven) return untilProven(move, reading);
   if (!reading.run) return undefined;
   const { region, startedAt } = reading.run;
@@ -51,14 +51,14 @@ export const whyNotNow = (move: Move, reading: CacheReading): Ending | undefined
 };
 
 /**
- * A move with the data needs the proof. After a test that has passed without one, people also get the steps of a move
- * that compares both caches, and deletes neither.
+ * Moving the data requires a restore test that verifies it. If a test passed without verifying the data, this also
+ * suggests the steps of a move that compares both caches and deletes neither.
  */
 const untilProven = (move: Move, reading: CacheReading): Ending => {
   const { name } = move;
   const cause = unprovenLine(name);
   const proving: readonly Offer[] = [
-    ['Make a backup', gdfCommand('backup', name)],
+    ['Create a backup', gdfCommand('backup', name)],
     ['Then test it', gdfCommand('restore', name, { test: true })],
   ];
   const tests = reading.regions.flatMap(({ notes }) => valueIfAnswered(notes)?.tests ?? []);
@@ -67,10 +67,13 @@ const untilProven = (move: Move, reading: CacheReading): Ending => {
   return { ...held(cause, ...proving, ...withoutKeys(move, reading)), facts };
 };
 
-/** A cache that exists comes first. An unproven one is kept, so a second one beside it would leave its Region no free id. */
+/**
+ * Prefers an existing cache. An unproven cache is retained, so creating a second one would leave its Region without a
+ * free ID.
+ */
 const withoutKeys = (move: Move, reading: CacheReading): readonly Offer[] => {
   const { name, cache, from, to } = move;
-  const or = 'Or, if clients can do without their present keys,';
+  const or = 'Or, if clients can do without their current keys,';
   const unused = seenClusters(reading).find(
     (each) => each.region === to.region && !isSame(each, from) && isUsable(valueIfAnswered(each.found)?.status),
   );
@@ -82,19 +85,25 @@ const withoutKeys = (move: Move, reading: CacheReading): readonly Offer[] => {
   ];
 };
 
-/** Why no backup would hold the data. A Region up to 0.3.0 does not say why writes fail, but the notes may. */
+/**
+ * Checks that a backup would contain the data. Regions on 0.3.0 or earlier do not report why writes fail, but the
+ * journal may.
+ */
 export const whyNoSource = (move: Move, { reading, dryRun }: Checked): Ending | undefined => {
   const noted = judgeCache(reading);
   const seen = dryRun.inUse ?? (noted?.condition === 'refusing' ? noted : undefined);
   const { region } = move.from;
   if (dryRun.servedBy === region || (seen?.region === region && hasItsData(seen.condition))) return undefined;
-  const cause = `a move needs a cache that answers, and ${move.to.region} sees none in ${region}`;
+  const cause = `a move requires a responsive cache, but ${move.to.region} does not detect one in ${region}`;
   return { ...held(cause, look(move)), facts: seen ? [sentenceOf(seen.detail)] : [] };
 };
 
-const look = (move: Move): Offer => ['To see what to do', commandsOf(move).status];
+const look = (move: Move): Offer => ['For next steps', commandsOf(move).status];
 
-/** Why the restore would stop or fail. The backups that exist do not matter, because the move makes its own. */
+/**
+ * Finds anything that would block the restore or make it fail. Existing backups are irrelevant, because the move
+ * creates its own.
+ */
 export const whyNoRestore = (move: Move, { reading, dryRun }: Checked): Ending | undefined => {
   const cluster = viewOf(reading, move.to);
   const { obstacles, backup, findings = [] } = dryRun;
@@ -103,7 +112,10 @@ export const whyNoRestore = (move: Move, { reading, dryRun }: Checked): Ending |
   if (cluster) return { ...inTheWay(move, { cluster, reading, dryRun }), facts };
   if (causes.length === 0) return undefined;
   return {
-    ...held(`the restore in ${move.to.region} would stop or fail`, ['Correct that, and then', commandsOf(move).again]),
+    ...held(`the restore in ${move.to.region} would be blocked or fail`, [
+      'Fix the cause, and then run',
+      commandsOf(move).again,
+    ]),
     facts,
   };
 };
@@ -119,31 +131,31 @@ const inTheWay = (move: Move, { cluster, ...checked }: Checked & { readonly clus
   const isSpare = id === spareIn(cache, to);
   const { status, kind, backup, globalReplicationGroupId } = cluster;
   const { again, compare, restore } = commandsOf(move);
-  const cause = `${id} exists in ${to}, and the restore needs its id`;
-  const then: Offer = ['When it is gone', again];
+  const cause = `${id} already exists in ${to}, and the restore needs its ID`;
+  const then: Offer = ['After it has been deleted', again];
   if (globalReplicationGroupId !== undefined) return held(`${cause}. It is a member of ${globalReplicationGroupId}`);
   if (status === 'deleting') return held(`${id} is being deleted`, then);
   if (backup === undefined && (isSpare || to !== cache.home))
     return held(
-      `${cause}. No restore made it, so choose another id in ${isSpare ? `restore.${to}.spare` : `replicationGroups.${to}`}, and deploy`,
+      `${cause}. It was not created by a restore, so choose a different ID in ${isSpare ? `restore.${to}.spare` : `replicationGroups.${to}`}, and deploy`,
     );
   if (status === 'creating')
     return held(
       `${id} is being created`,
-      backup && backup !== emptyOrigin ? ['To continue that restore', restore(backup)] : look(move),
+      backup && backup !== emptyOrigin ? ['To resume that restore', restore(backup)] : look(move),
     );
-  // ElastiCache takes no snapshot of a cluster that it could not create.
+  // ElastiCache cannot snapshot a cluster that it failed to create.
   if (status.endsWith('failed'))
     return held(`${id} is ${status}`, ['Delete it', deletionOf({ ...move.to, kind })], then);
-  if (mayHaveClients(move.to, checked)) return held(`${cause}. Some clients may still be led to it`, look(move));
+  if (mayHaveClients(move.to, checked)) return held(`${cause}. Some clients may still be pointed to it`, look(move));
   return held(
     backup === undefined ? cause : `${cause}. It was restored ${fromText(backup)}`,
     [
-      'Once the metric SetTypeCmds stays at zero on each of its primary nodes, delete it',
+      'When the SetTypeCmds metric stays at zero on each of its primary nodes, delete it',
       deletionWithSnapshot({ ...move.to, kind }, checked.reading.now),
     ],
     then,
-    ['Or, to see what clients would find in it as it is', compare],
+    ['Or, to see what it currently contains', compare],
   );
 };
 
@@ -152,22 +164,25 @@ const mayHaveClients = (cluster: Cluster, { reading: { cache, regions }, dryRun 
   differencesIn(regions).includes('RecordNotChanged') ||
   regions.some((each) => isSame(clusterInUse({ cache, regions: [each] }), cluster));
 
-/** Why the backup may no longer stand for what clients use. Going on would undo somebody's rollback or move. */
+/**
+ * Checks whether the backup still matches the cluster that clients use. If not, continuing would undo someone else's
+ * rollback or move.
+ */
 export const whyOvertaken = (move: Move, [before, now]: readonly [CacheReading, CacheReading]): string | undefined => {
   const unread = unreadIn(now);
-  if (unread) return `${unread} cannot be read now`;
+  if (unread) return `${unread} can no longer be read`;
   const [was, is] = [before, now].map(({ regions }) =>
     highestOf(regions.map((each) => valueIfAnswered(each.published))),
   );
-  if (!was || !sameEpoch(was.epoch, is?.epoch)) return `the parameter of ${move.name} has changed meanwhile`;
+  if (!was || !sameEpoch(was.epoch, is?.epoch)) return `the parameter for ${move.name} has changed in the meantime`;
   const source = viewOf(now, move.from);
   const isSame = source?.backup === viewOf(before, move.from)?.backup;
   return isSame && (isUsable(source?.status) || source?.status === 'modifying')
     ? undefined
-    : `${move.from.id} was deleted or replaced meanwhile`;
+    : `${move.from.id} was deleted or replaced in the meantime`;
 };
 
-/** A Region whose cluster or parameter was not read. */
+/** Finds a Region whose cluster or parameter could not be read. */
 export const unreadIn = (reading: CacheReading): Region | undefined =>
   (
     seenClusters(reading).find(({ found }) => found.outcome !== 'answered') ??

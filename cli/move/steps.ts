@@ -18,17 +18,17 @@ import { commandsOf, type Ending, held, type Move, type Offer, placeIn, type Rep
 import { moved, planned } from './move-lines.ts';
 import { unreadIn, whyNoRestore, whyNoSource, whyOvertaken } from './obstacles.ts';
 
-/** A move at work. It starts ordinary runs of `backup` and `restore`, and stores nothing of its own. */
+/** A move in progress. It starts regular `backup` and `restore` runs and does not store any state of its own. */
 export interface Moving extends Move {
   readonly session: Session;
   readonly reporter: Reporter;
-  /** The cache when the move was planned. */
+  /** The state of the cache when the move was planned. */
   readonly reading: CacheReading;
-  /** The outputs of the runs that have ended. */
+  /** The outputs of the completed runs. */
   readonly runs: Partial<Record<'dryRun' | 'backup' | 'restore' | 'move', unknown>>;
 }
 
-/** Finds what would stop the restore, by a dry run. Changes nothing. */
+/** Performs a dry run to find anything that would block the restore. Does not change anything. */
 export const rehearseMove = async (move: Moving, backup?: string): Promise<Ending> => {
   const { run, report } = await runRestore(move, 'dryRun', { backup, dryRun: true });
   if (report?.outcome !== 'planned') return endedBy(run);
@@ -37,20 +37,21 @@ export const rehearseMove = async (move: Moving, backup?: string): Promise<Endin
   return whyNoSource(move, checked) ?? whyNoRestore(move, checked) ?? planned(move, restore, move.reading);
 };
 
-/** Takes the steps in turn, until one of them ends the move. */
+/** Runs the steps in order until one of them ends the move. */
 export const carryOut = async (move: Moving): Promise<Ending> => {
   const { name, from, to } = move;
   const { again, existing, status } = commandsOf(move);
   const anew: Offer = ['Clients have not moved. To start again', again];
-  const finish: Offer = ['A restore that has begun goes on. Once it has succeeded, to move the clients', existing];
+  const finish: Offer = [
+    'A restore that has already started will continue. To move the clients after it succeeds',
+    existing,
+  ];
   const look: Offer = ['The clients may have moved. To see where they are', status];
   const step = stepsOf(move);
   const made = await step([1, `backing up ${name} in ${from.region}`], anew, () => backUp(move));
   if ('outcome' in made) return made;
   const receiving =
-    from.region === to.region
-      ? `checking ${made.backup}`
-      : `waiting until S3 has copied ${made.backup} to ${to.region}`;
+    from.region === to.region ? `checking ${made.backup}` : `waiting for S3 to copy ${made.backup} to ${to.region}`;
   return (
     (await step([2, receiving], anew, () => receive(move, made))) ??
     (await step([3, `restoring it as ${to.id} in ${to.region}`], finish, () => restore(move, made))) ??
@@ -58,7 +59,7 @@ export const carryOut = async (move: Moving): Promise<Ending> => {
   );
 };
 
-/** Nothing starts the next step once gdf has ended. So Ctrl-C and a failed call both name the way on. */
+/** If gdf exits, nothing starts the next step, so both Ctrl-C and a failed call print how to continue. */
 const stepsOf =
   ({ session, reporter }: Moving) =>
   async <T>(heading: Parameters<Reporter['onStep']>, wayOn: Offer, work: () => Promise<T>): Promise<T | Ending> => {
@@ -68,7 +69,7 @@ const stepsOf =
       return await interruptible(`${why}: ${typedIn(session, command)}`, work);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
-      return { outcome: 'failed', summary: `gdf cannot go on: ${error.message}`, offers: [wayOn] };
+      return { outcome: 'failed', summary: `gdf cannot continue: ${error.message}`, offers: [wayOn] };
     }
   };
 
@@ -79,9 +80,9 @@ const backUp = async (move: Moving): Promise<Made | Ending> => {
   const { again, status } = commandsOf(move);
   if (outcome === 'complete' && backup !== undefined && dataFrom !== undefined) return { backup, dataFrom };
   if (outcome === 'elsewhere')
-    return held(`they have left ${move.from.region} meanwhile`, ['To see where they are', status]);
+    return held(`they have left ${move.from.region} in the meantime`, ['To see where they are', status]);
   const then: Offer = ['After that, to start the move again', again];
-  if (outcome === 'doubtful') return { ...held(`${backup} is in doubt`, then), page: run.page };
+  if (outcome === 'doubtful') return { ...held(`${backup} is suspect`, then), page: run.page };
   return { ...held('the backup failed', then), outcome: 'failed', page: run.page };
 };
 
@@ -94,13 +95,14 @@ const receive = async (move: Moving, made: Made): Promise<Ending | undefined> =>
     ['Or, if clients have written since, to start again', commands.again],
   ];
   if (cause !== undefined) return { ...held(cause, ...offers), outcome: 'failed' };
-  // Some checks need a manifest, and the first dry run had an older one or none.
+  // Some checks need a manifest, and the first dry run had an older one or none at all.
   const checked = (await lookAgain(move, made)) ?? (await rehearseMove(move, made.backup));
   return checked.outcome === 'planned' ? undefined : checked;
 };
 
 const restore = async (move: Moving, made: Made): Promise<Ending | undefined> => {
-  // A Region up to 0.3.0 knows neither member. Its run moves the clients itself if their cache takes no writes.
+  // Regions on 0.3.0 or earlier support neither field. Their runs move the clients automatically if the cache does not
+  // accept writes.
   const keepClients = knownParts(RestoreReport, move.runs.dryRun)?.inUse && true;
   const { run, report } = await runRestore(move, 'restore', { backup: made.backup, keepClients });
   if (report?.outcome === 'restored') return moved(move, { ...made, report, reading: move.reading });
@@ -112,30 +114,30 @@ const moveClients = async (move: Moving, made: Made): Promise<Ending> => {
   return report?.outcome === 'published' ? moved(move, { ...made, report, reading: move.reading }) : endedBy(run);
 };
 
-/** People confirmed the move of the cache as it was, which may be hours ago. */
+/** Rechecks the cache, because the user confirmed the move based on a state that may be hours old. */
 const lookAgain = async (move: Moving, { backup }: Made): Promise<Ending | undefined> => {
   const { session, name, cache, to } = move;
   const [reading, stored] = await Promise.all([readPatiently(move), readStored(session, [name, cache])]);
-  // Somebody may have followed the page of the restore.
-  if (isSame(clusterInUse(reading), to)) return held(`somebody has moved them to ${placeIn(move, to)} meanwhile`);
+  // Someone may have followed the instructions in the restore's page.
+  if (isSame(clusterInUse(reading), to)) return held(`someone has moved them to ${placeIn(move, to)} in the meantime`);
   const doubt = backupList([name, cache], stored).backups.find((each) => each.backup === backup)?.doubt;
   const isRestored = viewOf(reading, to)?.backup === backup;
   const isReplaced = move.runs.restore !== undefined && !isRestored;
   const cause =
     whyOvertaken(move, [move.reading, reading]) ??
-    (isReplaced ? 'the restored cluster is gone' : undefined) ??
-    (doubt && `${backup} is in doubt now: ${doubt}`);
+    (isReplaced ? 'the restored cluster no longer exists' : undefined) ??
+    (doubt && `${backup} is now suspect: ${doubt}`);
   if (cause === undefined) return undefined;
   const commands = commandsOf(move);
   const next = isRestored ? commands.existing : commands.restore(backup);
   return held(
     cause,
     ['To see where they are', commands.status],
-    [`If they should still get the data of ${backup} in ${to.region}`, next],
+    [`If they should still use the data from ${backup} in ${to.region}`, next],
   );
 };
 
-/** One late answer must not end a move for which writers wait. */
+/** Retries the read, so that one slow response does not abort a move while writers are stopped. */
 const readPatiently = async (move: Moving, attempts = 3): Promise<CacheReading> => {
   const reading = await readCache(move.session, [move.name, move.cache]);
   return attempts > 1 && unreadIn(reading) ? readPatiently(move, attempts - 1) : reading;
@@ -146,7 +148,8 @@ const runRestore = async (
   which: keyof Moving['runs'],
   more: Request,
 ) => {
-  // The first dry run would name an older backup, and the restore would say that clients stay.
+  // Hide these details: the first dry run would show an older backup, and the restore would report that clients are not
+  // being moved.
   const workflow: Workflow = {
     ...restoreWorkflow,
     detailOf: (step, flags) =>
@@ -160,7 +163,7 @@ const runRestore = async (
   return { run, report: knownParts(RestoreReport, run.output) };
 };
 
-/** The page of a run that has stopped or failed has the way on. */
+/** The page from a held or failed run explains how to continue. */
 const endedBy = ({ result, page, verdict }: Ended): Ending => ({
   outcome: result === 'held' ? 'held' : 'failed',
   summary: `The move is not complete. ${rendered(verdict, false)}`,

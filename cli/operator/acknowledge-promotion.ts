@@ -15,9 +15,10 @@ import { columns, timeText } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 
 /**
- * Acknowledges the last failover in every member Region. One is enough, because the others read it there. But that one
- * may be lost before they do, and a Region of release 0.2.0 reads only its own, and only with the newest epoch. Returns
- * the exit status: 1 if no Region has stored it, or if a Region that answers has not.
+ * Acknowledges the last failover in every member Region. One Region would normally be enough, because the others read
+ * the acknowledgement from it. However, that Region may go down before they do, and a Region on release 0.2.0 reads
+ * only its local copy, and only if it has the latest epoch. Returns the exit status, which is 1 if no Region stored the
+ * acknowledgement or if a reachable Region failed to store it.
  */
 export const acknowledgePromotion = async (
   connection: ChangeOptions,
@@ -35,27 +36,30 @@ export const acknowledgePromotion = async (
     throw new UsageError(
       published.every(([, { outcome }]) => outcome === 'answered')
         ? `${datastore} has no parameter yet: there is nothing to acknowledge`
-        : `the parameter of ${datastore} cannot be read in any Region: ${refusal ?? 'try again when a Region answers'}`,
+        : `the parameter for ${datastore} cannot be read in any Region: ${refusal ?? 'try again when a Region is reachable'}`,
     );
   }
   const { epoch, promotedAt, primaryRegion } = lead;
-  // Until a failover is published, the parameters name an earlier one, or none.
+  // Until a failover is published, the parameters refer to an earlier failover or to none.
   const calls = reports.flatMap(({ incident }) => callOfRunAtWork(incident) ?? []);
   const call = calls.find((each) => each.kind === 'promote' && each.epoch.counter > epoch.counter);
-  if (call) throw new UsageError(`${call.to} is taking over: wait until it is published, then repeat this command`);
+  if (call)
+    throw new UsageError(
+      `${call.to} is taking over: wait until its endpoint is published, and then run this command again`,
+    );
   if (promotedAt === undefined)
-    throw new UsageError(`the primary of ${datastore} does not come from a failover: there is nothing to acknowledge`);
+    throw new UsageError(`the primary of ${datastore} was not promoted by a failover: there is nothing to acknowledge`);
   const value = JSON.stringify({ epoch: epoch.counter, region: epoch.region, promotedAt, ...statement });
   const failover = `the failover at ${timeText(promotedAt, Date.now())}`;
-  // The Regions that may take over next come first.
+  // Write first to the Regions that might take over next.
   const targets = regions.toSorted((a, b) => Number(a === primaryRegion) - Number(b === primaryRegion));
   if (connection.dryRun) {
     if (connection.output === 'json') terminal.printData(targets.map((region) => ({ region, acknowledged: false })));
-    else terminal.print(`This would acknowledge ${failover}, and end its cooldown in ${targets.join(' and ')}.`);
+    else terminal.print(`This would acknowledge ${failover} and end its cooldown in ${targets.join(' and ')}.`);
     terminal.say('This was a dry run. Nothing changed.');
     return 0;
   }
-  const written = await interruptible('The cooldown may be over already.', () =>
+  const written = await interruptible('The cooldown may already have ended.', () =>
     Promise.all(
       targets.map(async (region) => {
         const write = () =>
@@ -71,18 +75,18 @@ export const acknowledgePromotion = async (
     terminal.printData(written.map(({ region, result }) => ({ region, acknowledged: result.outcome === 'answered' })));
     return status;
   }
-  terminal.print(`${statement.by} acknowledges ${failover}.`);
+  terminal.print(`${statement.by} acknowledged ${failover}.`);
   terminal.print(
     ...columns(
       written.map(({ region, result }) => {
-        if (result.outcome === 'answered') return [region, { text: 'the cooldown is over', style: 'good' }];
-        if (isAway(result)) return [region, 'does not answer: it reads the acknowledgement when it is back'];
-        const text = `the change is not confirmed: ${explain(result.detail, session.place(region))}`;
+        if (result.outcome === 'answered') return [region, { text: 'the cooldown has ended', style: 'good' }];
+        if (isAway(result)) return [region, 'not responding: it will read the acknowledgement when it recovers'];
+        const text = `the change could not be confirmed: ${explain(result.detail, session.place(region))}`;
         return [region, { text, style: 'bad' }];
       }),
     ),
   );
   if (written.some(({ result }) => isAway(result)))
-    terminal.say('If that Region still runs release 0.2.0 or older, repeat this command when it is back.');
+    terminal.say('If that Region still runs release 0.2.0 or earlier, run this command again when it recovers.');
   return status;
 };

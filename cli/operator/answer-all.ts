@@ -11,15 +11,18 @@ import { type Answer, questionData, sendAnswer } from './answer-question.ts';
 import { openQuestions } from './open-questions.ts';
 import { type Listed, listLines, listOf } from './question-list.ts';
 
-/** Each approved run reads ElastiCache at once, and writes a parameter later. Parameter Store takes three writes a second. */
+/**
+ * Each approved run immediately reads ElastiCache and later writes a parameter. Parameter Store allows three writes per
+ * second.
+ */
 const msPerAnswer = 350;
 
-/** Step Functions answers 20 reads of histories a second, for the whole account. */
+/** Step Functions allows 20 history reads per second for the whole account. */
 const msPerRead = 100;
 
 /**
- * Shows all open requests for approval, and answers exactly those after one confirmation. Returns the exit status: 1 if
- * there is none, or if one got no answer.
+ * Shows all pending approval requests and, after one confirmation, responds to exactly those requests. Returns the exit
+ * status, which is 1 if there are no requests or if any request remains pending.
  */
 export const answerAll = async (session: Session, answer: Answer, dialogue: Dialogue): Promise<number> => {
   const list = listOf(await readQuestions(session, answer.region, dialogue), answer);
@@ -27,10 +30,15 @@ export const answerAll = async (session: Session, answer: Answer, dialogue: Dial
   const verb = answer.decline ? 'decline' : 'approve';
   const goesOn = items.length > 0 && !answer.dryRun;
   const show = goesOn || session.output === 'json' ? dialogue.say : dialogue.print;
-  show(...(list.length > 0 ? listLines(list, { ...session, now: Date.now() }) : ['No run asks for approval now.']));
+  show(
+    ...(list.length > 0
+      ? listLines(list, { ...session, now: Date.now() })
+      : ['There are no pending approval requests.']),
+  );
   if (!goesOn) {
     const would = `you would ${verb} ${items.length} of ${counted(list.length, 'request')}`;
-    if (list.length > 0) show(answer.dryRun ? `Dry run: ${would}. Nothing changed.` : 'No request was answered.');
+    if (list.length > 0)
+      show(answer.dryRun ? `Dry run: ${would}. Nothing changed.` : 'No requests were approved or declined.');
     if (session.output === 'json') dialogue.printData(list.map((listed) => dataOf(listed)));
     return items.length > 0 && items.length === list.length ? 0 : 1;
   }
@@ -66,7 +74,7 @@ const dataOf = ({ question, leftOpen }: Listed, answer: string | null = null) =>
   leftOpen,
 });
 
-/** A Region that does not answer may be asking too, so people are told of it. */
+/** Warns about unreachable Regions, because they may have pending requests too. */
 const readQuestions = async (session: Session, region: Region | undefined, { say }: Dialogue) => {
   if (region !== undefined) known('member Region', region, session.config.regions);
   const items = datastoresNamed(session.config, undefined);
@@ -76,6 +84,7 @@ const readQuestions = async (session: Session, region: Region | undefined, { say
       regions: Object.keys(replicationGroups).filter((each) => each === (region ?? each)),
     }),
   );
-  for (const why of new Set(found.flatMap(({ unread }) => unread))) say({ text: `Not read: ${why}`, style: 'warn' });
+  for (const why of new Set(found.flatMap(({ unread }) => unread)))
+    say({ text: `Could not check for requests: ${why}`, style: 'warn' });
   return found.flatMap(({ open }) => open);
 };

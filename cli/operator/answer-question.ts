@@ -18,14 +18,16 @@ import { UsageError } from '../usage-error.ts';
 import { followApproved } from './follow-approved.ts';
 import { ageOf, openQuestions, type Question } from './open-questions.ts';
 
-/** What a person answers. */
+/** An approver's response. */
 export interface Answer extends Pick<ChangeOptions, 'region' | 'dryRun' | 'yes'> {
   readonly decline?: true | undefined;
   readonly reason?: string | undefined;
   readonly by: string;
 }
 
-/** Shows the open request for approval, and answers it. Returns the exit status: 1 if there is none. */
+/**
+ * Shows the pending approval request and responds to it. Returns the exit status, which is 1 if there is no request.
+ */
 export const answerQuestion = async (session: Session, answer: Answer, name: string | undefined): Promise<number> => {
   const named = theDatastore(session.config, name);
   const [datastore] = named;
@@ -33,7 +35,7 @@ export const answerQuestion = async (session: Session, answer: Answer, name: str
   const isJson = session.output === 'json';
   if (!question) {
     if (isJson) terminal.printData(null);
-    else terminal.print(`No run asks for approval of ${datastore} now.`);
+    else terminal.print(`There is no pending approval request for ${datastore}.`);
     return 1;
   }
   showQuestion(session, question);
@@ -41,14 +43,15 @@ export const answerQuestion = async (session: Session, answer: Answer, name: str
   const verb = answer.decline ? 'decline' : 'approve';
   if (!answer.dryRun) {
     checkAnswerable(answer.yes);
-    // The first line may have scrolled away.
-    const despite = !answer.decline && question.clients.state === 'served' ? ', although the cache accepts writes' : '';
+    // Repeat this in the prompt, because the first line may have scrolled out of view.
+    const despite =
+      !answer.decline && question.clients.state === 'served' ? ', even though the cache is accepting writes' : '';
     if (!answer.yes) await confirm(`You will ${verb} as ${answer.by}${despite}.`, datastore);
     await sendAnswer(session, question, answer);
   }
   if (isJson) terminal.printData(questionData(question, answer.dryRun ? null : `${verb}d`));
   else if (answer.dryRun) terminal.print(`Dry run: you would ${verb} as ${answer.by}. Nothing changed.`);
-  // A script does not expect to wait. So gdf follows the run only for somebody who has typed the name.
+  // Scripts do not expect to wait, so gdf follows the run only after an interactive confirmation.
   else if (answer.decline || answer.yes || !process.stdout.isTTY)
     terminal.print(consequenceOf(session, question, answer));
   else {
@@ -58,11 +61,11 @@ export const answerQuestion = async (session: Session, answer: Answer, name: str
   return 0;
 };
 
-/** Shows what is true now, and what the run saw when it asked. */
+/** Shows the current state, followed by what the run observed when it requested approval. */
 export const showQuestion = (session: Session, question: Question): void =>
   terminal.say(...presentLines(question), '', ...questionLines(session, question), '');
 
-/** A question and its answer, for programs. */
+/** Builds the JSON output for an approval request and its response. */
 export const questionData = ({ region, request: { asked, askedAt }, clients }: Question, answer: string | null) => ({
   datastore: asked.datastore,
   region,
@@ -78,35 +81,37 @@ const theQuestion = async (
 ): Promise<Question | undefined> => {
   const { open, unread } = await openQuestions(session, subject);
   if (open.length > 1)
-    throw new UsageError(`several Regions ask (${open.map(({ region }) => region).join(', ')}): choose with --region`);
+    throw new UsageError(
+      `several Regions have pending requests (${open.map(({ region }) => region).join(', ')}): choose one with --region`,
+    );
   if (open.length === 0 && unread.length > 0)
     throw new UsageError(
-      `no Region that answers has a request for ${subject.name} (${unread.join('; ')}). If a page asks, use its command for the AWS CLI`,
+      `no reachable Region has an approval request for ${subject.name} (${unread.join('; ')}). If you received a request in a page, use the AWS CLI command in that page`,
     );
   return open[0];
 };
 
-const approved = 'Approved. The run checks everything again before it acts.';
+const approved = 'Approved. The run will repeat all checks before it makes any change.';
 
 const consequenceOf = ({ flags }: Session, { region, request: { asked } }: Question, { decline }: Answer): string => {
   if (!decline) return `${approved} To follow it: ${gdf} status ${asked.datastore} --watch${flags}`;
   return asked.action === 'separate'
-    ? `Declined. ${region} stays in its Global Datastore. If its promotion has worked by now, the run publishes it.`
-    : 'Declined. The run changes nothing.';
+    ? `Declined. ${region} will stay in its Global Datastore. If its promotion has succeeded in the meantime, the run will publish its endpoint.`
+    : 'Declined. The run will not change anything.';
 };
 
-/** What is true now comes before what the run saw. */
+/** The current state is shown before the run's earlier observations. */
 const presentLines = ({ region, request, clients, gameDayPause }: Question): readonly Line[] => [
   ...(clients.state === 'served'
     ? servedLines(request.asked, clients)
     : [{ text: `Now: ${clientsLine(clients)}`, style: undefined, of: clients }]),
   ...gameDayLines(gameDayPause, Date.now()),
-  `${region} asked ${ageOf(request, Date.now())}. This is what it saw then:`,
+  `${region} requested approval ${ageOf(request, Date.now())}, based on these observations:`,
 ];
 
 const questionLines = (session: Session, { region, request, state, token, gameDayPause }: Question) => {
   const { run, assessment, check } = state;
-  if (!assessment) throw new UsageError('the run that asks has assessed nothing: use the AWS CLI command in the page');
+  if (!assessment) throw new UsageError('the requesting run has no assessment: use the AWS CLI command in the page');
   const page = questionPage({ run, assessment, request, region, token, detail: check?.detail });
   const todo = whatToAnswer({ ...request, expiresAt: deadlineOf(request, gameDayPause, Date.now()) });
   return pageLines({ ...page, commands: [], todo }, session);
@@ -114,16 +119,19 @@ const questionLines = (session: Session, { region, request, state, token, gameDa
 
 const refuseOnePerson = ({ request: { asked }, state: { run } }: Question, answer: Answer): void => {
   const why = whyNotSecondPerson({ run, asked }, answer);
-  if (why !== undefined) throw new UsageError(`this takes two people. ${why}`);
+  if (why !== undefined) throw new UsageError(`this approval requires a second person. ${why}`);
 };
 
-/** Answers one question with its own token. Throws `UsageError`, or `OutcomeUnknown` if the answer may have arrived. */
+/**
+ * Responds to one approval request using its task token. Throws `UsageError`, or `OutcomeUnknown` if the response may
+ * have been delivered.
+ */
 export const sendAnswer = async (
   session: Session,
   { region, token, request, state }: Question,
   answer: Answer,
 ): Promise<void> => {
   const questions = questionsThrough(statesIn(session, region));
-  const warning = `Whether the answer arrived is not known: see ${gdf} status ${state.run.datastore}${session.flags}`;
+  const warning = `Your response may or may not have been delivered. To check, run: ${gdf} status ${state.run.datastore}${session.flags}`;
   await changed(session.place(region), warning, () => questions.answer(token, taskAnswerOf(request.asked, answer)));
 };

@@ -8,9 +8,12 @@ import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 import type { Question } from './open-questions.ts';
 
-/** Shows what a run does after its approval, and how it ends. The approval was sent, so nothing here is an error of gdf. */
+/**
+ * Follows a run from its approval to its result. The approval has already been sent, so a failure here is only a
+ * warning.
+ */
 export const followApproved = async (session: Session, { request }: Question): Promise<void> => {
-  // The run may have asked before, about something else.
+  // The run may have made an earlier, unrelated approval request.
   const beginsAt = ({ kind, state, at }: Step): boolean =>
     kind === 'left' && asksPeople(state) && at.getTime() >= Date.parse(request.askedAt);
   const arn = executionArnOf(request.owner);

@@ -19,7 +19,7 @@ import type { Session } from '../session.ts';
 import { beginToReadClients, type ClientsNow } from '../status/clients-now.ts';
 import { UsageError } from '../usage-error.ts';
 
-/** A run that waits for people, and the token that answers it. */
+/** A run that is waiting for approval, and the task token for responding to it. */
 export interface Question {
   readonly region: Region;
   readonly request: ApprovalRequest;
@@ -27,16 +27,21 @@ export interface Question {
   readonly token: string;
   /** Set if a game day has paused writes. */
   readonly gameDayPause?: GameDayPause | undefined;
-  /** Whether clients can write now. The evidence in `state` is as old as the request, and that of one Region. */
+  /**
+   * Whether clients can write right now. The evidence in `state` dates from the request and comes from only one Region.
+   */
   readonly clients: ClientsNow;
 }
 
 type Waiting = Omit<Question, 'clients'>;
 
-/** The input of the function that asks people. */
+/** The input of the function that requests approval. */
 const Sent = z.object({ state: RunState, token: z.string() });
 
-/** The open requests for approval of a datastore in these Regions, and why some Regions could not be read. */
+/**
+ * Reads a datastore's pending approval requests in these Regions. Also returns the reason for each Region that could
+ * not be read.
+ */
 export const openQuestions = async (
   session: Session,
   { name, regions }: { readonly name: string; readonly regions: readonly Region[] },
@@ -59,11 +64,11 @@ export const openQuestions = async (
   return { open: waiting.map((question) => ({ ...question, clients })), unread };
 };
 
-/** How old the request is, such as `95 s ago`. Pure. */
+/** Formats the age of a request, such as `95 s ago`. Pure. */
 export const ageOf = ({ askedAt }: ApprovalRequest, now: number): string =>
   `${durationOf(now - Date.parse(askedAt))} ago`;
 
-/** Reads the token from the history of the execution. Undefined if the run no longer waits. */
+/** Reads the task token from the execution history. Undefined if the run is no longer waiting. */
 const withToken = async (
   session: Session,
   { region, request, gameDayPause }: Pick<Question, 'region' | 'request' | 'gameDayPause'>,
@@ -73,6 +78,8 @@ const withToken = async (
   if (!waiting) return undefined;
   const sent = knownParts(Sent, waiting);
   if (!sent)
-    throw new UsageError(`this version of gdf cannot read what ${region} asks: use the AWS CLI command in the page`);
+    throw new UsageError(
+      `this version of gdf cannot read the approval request from ${region}: use the AWS CLI command in the page`,
+    );
   return { region, request, gameDayPause, ...sent };
 };

@@ -8,10 +8,10 @@ import { type Line, timeText } from '../text.ts';
 import { readGameDay } from '../under-way/game-day.ts';
 import { unpublishedCall } from '../under-way/promotion.ts';
 
-/** What a pause does to the moves that are under way. */
+/** The effects of a pause on promotions and game days in progress. */
 interface PauseWarnings {
   readonly lines: readonly Line[];
-  /** ElastiCache moves the primary, and the pause keeps clients from following. */
+  /** ElastiCache is moving the primary, and the pause prevents clients from following it. */
   readonly strandsClients: boolean;
 }
 
@@ -21,7 +21,10 @@ interface Pause {
   readonly resume: string | undefined;
 }
 
-/** Call it after the switch is written: it must not delay the pause, or miss a call just before it. Never rejects. */
+/**
+ * Call this after writing the switch, so that it neither delays the pause nor misses a promotion that was requested
+ * just before it. Never rejects.
+ */
 export const readPauseWarnings = async (
   session: Session,
   named: Named,
@@ -33,17 +36,17 @@ export const readPauseWarnings = async (
     ...Object.keys(datastore.replicationGroups).map((region) => readReport(session, { region, name, datastore })),
   ]);
   const call = unpublishedCall(reports, Date.now());
-  // People pause only a third Region on purpose, so that it does not promote itself as well.
+  // Operators may deliberately pause only a third Region to stop it from promoting itself too.
   if (call && [call.from, call.to].some((region) => paused.includes(region))) {
-    const text = `ElastiCache was asked at ${timeText(call.calledAt, Date.now())} to make ${call.to} the primary, and goes on despite a pause. Clients may stay with ${call.from}, unable to write, until the pause ends.`;
+    const text = `The promotion of ${call.to} was requested at ${timeText(call.calledAt, Date.now())}, and a pause does not stop it. Clients may stay on ${call.from}, unable to write, until the pause ends.`;
     const lines: readonly Line[] = [
       { text, style: 'bad' },
-      ...(resume === undefined ? [] : [`To let them follow, end the pause now: ${resume}`]),
-      `You can pause once they write to ${call.to}. To see that: ${gdf} status ${name}${session.flags}`,
+      ...(resume === undefined ? [] : [`To let them switch to the new primary, end the pause now: ${resume}`]),
+      `You can pause after they are writing to ${call.to}. To check: ${gdf} status ${name}${session.flags}`,
     ];
     return { lines, strandsClients: true };
   }
   const refused = valueIfAnswered(day)?.movesTo.find((region) => paused.includes(region));
-  const text = `A game day is running. During a pause it cannot move the primary to ${refused}, and ends without a pass.`;
+  const text = `A game day is running. While automation is paused, it cannot move the primary to ${refused}, so it will not pass.`;
   return { lines: refused === undefined ? [] : [{ text, style: 'warn' }], strandsClients: false };
 };

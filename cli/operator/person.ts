@@ -3,10 +3,13 @@ import { principalOf } from '../../functions/state/principal.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 
-/** Logins that do not identify a person. */
+/** Shared user names that do not identify a person. */
 const shared: readonly string[] = ['root', 'admin', 'ec2-user', 'ubuntu', 'node'];
 
-/** Who acts: the given name, or the login on this machine. Throws `UsageError` if that does not identify a person. */
+/**
+ * Identifies the operator from --by or from the local user name. Throws `UsageError` if the name does not identify a
+ * person.
+ */
 export const personNamed = async (by: string | undefined): Promise<string> => {
   const login = by ?? (await personBehind(loginHere()));
   const person = principalOf(login);
@@ -15,18 +18,18 @@ export const personNamed = async (by: string | undefined): Promise<string> => {
   return login;
 };
 
-/** The commands in pages have no `--by`, so people with a shared login are asked. */
+/** The commands in pages do not include `--by`, so this prompts for a name if the user name is shared. */
 export const personBehind = async (login: string): Promise<string> => {
   if (!shared.includes(login)) return login;
-  if (process.stdin.isTTY) return await terminal.ask('Your name, for the record: ');
-  throw new UsageError(`--by is missing: the login ${login} does not say who you are. Add --by with your name`);
+  if (process.stdin.isTTY) return await terminal.ask('Enter your name: ');
+  throw new UsageError(`--by is required: the user name ${login} does not identify you. Add --by with your name`);
 };
 
-/** The login on this machine. In a container, the user may have no name. */
+/** The local user name. In a container, the user may not have one. */
 const loginHere = (): string => {
   try {
     return userInfo().username;
   } catch {
-    throw new UsageError('--by is missing: the login on this machine has no name');
+    throw new UsageError('--by is required: the current user on this machine has no name');
   }
 };

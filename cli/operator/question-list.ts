@@ -10,16 +10,16 @@ import { servedLines } from '../status/clients-now.ts';
 import { canWrite, type Line, table } from '../text.ts';
 import { ageOf, type Question } from './open-questions.ts';
 
-/** Why `approve --all` leaves a question open. */
+/** The reason why `approve --all` leaves a request pending. */
 type LeftOpen = 'Separation' | 'SeveralRegions' | 'SamePerson' | 'PrimaryTakesWrites';
 
-/** An open question, and why it gets no answer, if so. */
+/** A pending request and, if it will be skipped, the reason. */
 export interface Listed {
   readonly question: Question;
   readonly leftOpen: LeftOpen | undefined;
 }
 
-/** Which of the open questions this person may answer together. Anybody may decline all. Pure. */
+/** Determines which pending requests this person can respond to in bulk. Anyone can decline all of them. Pure. */
 export const listOf = (
   questions: readonly Question[],
   { by, decline }: { readonly by: string; readonly decline?: true | undefined },
@@ -34,14 +34,15 @@ const whyLeftOpen = (
   if (questions.filter(({ request }) => request.asked.datastore === asked.datastore).length > 1)
     return 'SeveralRegions';
   if (whyNotSecondPerson({ run, asked }, { by }) !== undefined) return 'SamePerson';
-  // Whoever overrode arriving data means to replace a primary that takes writes, and the question is about just that.
+  // An operator who overrode DataStillArriving intends to replace a writable primary, and that is exactly what the
+  // request asks to approve.
   const isMeant = assessment?.decision.waived.some(({ guard }) => guard === 'DataStillArriving');
   return clients.state === 'served' && !isMeant ? 'PrimaryTakesWrites' : undefined;
 };
 
 /**
- * The primaries that take writes, the questions to answer as a table, the risks that their pages name, and the questions
- * that stay open. Pure.
+ * Formats the primaries that are accepting writes, a table of the requests to respond to, the risks listed in their
+ * pages, and the requests that will remain pending. Pure.
  */
 export const listLines = (
   list: readonly Listed[],
@@ -57,9 +58,9 @@ export const listLines = (
   const titles = [
     'DATASTORE',
     'CLIENTS NOW',
-    'ASKED',
-    'CLIENTS WHEN ASKED',
-    'QUESTION',
+    'REQUESTED',
+    'CLIENTS AT REQUEST',
+    'ACTION',
     'WRITES LOST',
     'GUARDS TO OVERRIDE',
   ];
@@ -106,10 +107,10 @@ const rowOf = (
 const leftOpenText = ({ region, request: { asked } }: Question, why: LeftOpen, flags: string): string => {
   const alone = `${gdf} approve ${asked.datastore} --region ${region}${flags}`;
   const reasons: Readonly<Record<LeftOpen, string>> = {
-    Separation: `A separation cannot be undone. Read it first: ${alone}`,
-    SeveralRegions: `Several Regions ask, and only one may take over. For ${region}: ${alone}`,
-    SamePerson: 'You started this run, so somebody else must approve it.',
-    PrimaryTakesWrites: `Its primary takes writes. To replace it all the same: ${alone}`,
+    Separation: `A separation cannot be undone. Review it first: ${alone}`,
+    SeveralRegions: `Several Regions have requested approval, but only one can take over. For ${region}: ${alone}`,
+    SamePerson: 'You started this run, so someone else must approve it.',
+    PrimaryTakesWrites: `Its primary is accepting writes. To replace it anyway: ${alone}`,
   };
-  return `${asked.datastore} stays open. ${reasons[why]}`;
+  return `${asked.datastore} remains pending. ${reasons[why]}`;
 };

@@ -3,35 +3,38 @@ import type { CallResult, Parameter } from '../../functions/ports.ts';
 import { automationInForce, type InForce, switchOf } from '../../functions/state/automation-switch.ts';
 import { timeText } from '../text.ts';
 
-/** What was read of one Region's automation. `configured` is the deployed mode, if that is known. */
+/** A Region's automation settings as read by gdf. `configured` is the deployed mode, if known. */
 interface AutomationReading {
   readonly configured: Automation | undefined;
   readonly read: CallResult<Parameter | undefined>;
 }
 
-/** The automation in force. `unknown` if that depends on something that was not read. */
+/** The automation mode in effect, or `unknown` if it depends on something that could not be read. */
 export type Known = InForce | { readonly automation: 'unknown'; readonly note: string };
 
-/** Pure. A switch that gdf cannot read is not `unreadable`: the functions may well read it. */
+/**
+ * Pure. A switch that gdf cannot read is not reported as `unreadable`, because the functions may still be able to read
+ * it.
+ */
 export const automationKnown = ({ configured, read }: AutomationReading, now: number): Known => {
-  if (read.outcome !== 'answered') return { automation: 'unknown', note: 'the switch was not read' };
+  if (read.outcome !== 'answered') return { automation: 'unknown', note: 'the automation switch could not be read' };
   const inForce = automationInForce(configured ?? 'auto', { read, now: new Date(now) });
   if (configured !== undefined || inForce.automation === 'off' || inForce.automation === 'unreadable') return inForce;
-  return { automation: 'unknown', note: 'the deployed setting was not read' };
+  return { automation: 'unknown', note: 'the deployed setting could not be read' };
 };
 
-/** The switch for people, such as `approve, set by grace until 17:00:00 UTC: link is flapping`. Pure. */
+/** Describes the automation switch, such as `approve, set by grace until 17:00:00 UTC: link is flapping`. Pure. */
 export const switchText = (parameter: Parameter, now: number): string => {
   const asked = parameter.isEncrypted ? 'it is a SecureString' : switchOf(parameter.value.trim());
-  if (typeof asked === 'string') return `not valid, which counts as off (${asked})`;
+  if (typeof asked === 'string') return `invalid, treated as off (${asked})`;
   const { automation, by, until, reason } = asked;
   const end = until && `${Date.parse(until) > now ? 'until' : 'ended'} ${timeText(until, now)}`;
   return [automation, by && `set by ${by}`, end].filter(Boolean).join(', ') + (reason ? `: ${reason}` : '');
 };
 
 /**
- * Whether a switch would still restrict automation when a pause ends. There is one switch, so that pause would end in
- * more automation than there was. Pure.
+ * Whether a switch would still restrict automation when a pause ends. There is only one switch, so the pause would
+ * replace it and leave automation less restricted than before. Pure.
  */
 export const outlasts = ({ configured = 'auto', read }: AutomationReading, until: string): boolean =>
   read.outcome === 'answered' &&

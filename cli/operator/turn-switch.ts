@@ -18,7 +18,7 @@ import { UsageError } from '../usage-error.ts';
 import { readPauseWarnings } from './pause-warnings.ts';
 import { automationKnown, type Known, outlasts, switchText } from './switch-text.ts';
 
-/** A new switch of a datastore. Without `to`, the switch is deleted. */
+/** A change to a datastore's automation switch. If `to` is undefined, the switch is deleted. */
 interface Change {
   readonly name: string;
   readonly to: Switch | undefined;
@@ -26,32 +26,32 @@ interface Change {
 
 interface Turned {
   readonly region: Region;
-  /** For a dry run: nothing is known to be in the way. */
+  /** In a dry run, this means that there are no known blockers. */
   readonly isDone: boolean;
   readonly says: string;
   readonly inForce: Known | undefined;
-  /** The switch that was there before. */
+  /** The previous switch setting. */
   readonly replaces?: string | undefined;
 }
 
 /**
- * Writes or deletes the switch of a datastore in every member Region, and reads it back. Returns the exit status: 1
- * unless it is in force in all of them, or if a pause keeps clients from a promotion that is under way.
- * Throws `UsageError` if a pause would end in more automation than there is now.
+ * Writes or deletes a datastore's automation switch in every member Region, and reads it back. Returns the exit status,
+ * which is 1 if the change is not in effect in every Region, or if a pause prevents clients from following a promotion
+ * in progress. Throws `UsageError` if automation would be less restricted after the pause than it is now.
  */
 export const turnSwitch = async (options: ChangeOptions, change: Change): Promise<number> => {
   const session = await openSession(options);
   const { name, to } = change;
   const named = theDatastore(session.config, name);
   const regions = membersNamed(named, options.region);
-  // No Region waits for another one unless it must: a pause may be meant to stop a run within seconds.
+  // Regions wait for each other only when necessary, because a pause may need to stop a run within seconds.
   const readings = regions.map((region) => startReading(session, { region, name }));
   if (to?.until !== undefined) await refuseLostSwitches(session, { readings, name, until: to.until });
   const turn = () => Promise.all(readings.map((reading) => turnIn(session, reading, { ...options, to })));
   const turned = options.dryRun
     ? await turn()
     : await interruptible(
-        `The switch may have changed in some Regions already. Check with: ${gdf} status ${name}${session.flags}`,
+        `The automation switch may already have changed in some Regions. Check with: ${gdf} status ${name}${session.flags}`,
         turn,
       );
   if (options.output === 'json') terminal.printData(turned);
@@ -70,7 +70,8 @@ export const turnSwitch = async (options: ChangeOptions, change: Change): Promis
   if (strandsClients) return 1;
   if (resume && to.until === undefined && options.output === 'text') {
     terminal.print(`To end the pause: ${resume}`);
-    if (turned.some(({ replaces }) => replaces)) terminal.print('That does not bring the replaced switch back.');
+    if (turned.some(({ replaces }) => replaces))
+      terminal.print('Resuming does not restore the previous switch setting.');
   }
   return status;
 };
@@ -86,7 +87,10 @@ const startReading = (session: Session, { region, name }: { readonly region: Reg
   return { region, parameter, read, before: read(), configured, deployed };
 };
 
-/** People may pause before a first deployment. But if another deployment has the datastore, its automation goes on. */
+/**
+ * Pausing before the first deployment is allowed. However, if the datastore belongs to another deployment, its
+ * automation keeps running.
+ */
 const warnIfUndeployed = async (
   { config }: Session,
   { readings, name }: { readonly readings: readonly Reading[]; readonly name: string },
@@ -94,7 +98,7 @@ const warnIfUndeployed = async (
   for (const { region, deployed } of readings)
     if (isUndeployed(await deployed))
       terminal.say({
-        text: `Nothing reads this switch in ${region}: ${deploymentText(config.name)} does not have ${name} there.`,
+        text: `This switch has no effect in ${region}: ${deploymentText(config.name)} does not include ${name} there.`,
         style: 'warn',
       });
 };
@@ -114,9 +118,9 @@ const refuseLostSwitches = async (
   if (found.flat().length === 0) return;
   throw new UsageError(
     [
-      'nothing changed. This pause would replace a switch that lasts longer, and end in more automation than there is now:',
+      'nothing changed. This pause would replace a switch setting that lasts longer, so automation would be less restricted afterwards than it is now:',
       ...found.flat(),
-      `To pause, leave out --until. If that switch is no longer needed, delete it first: ${gdf} resume ${name}${flags}`,
+      `To pause, omit --until. If that setting is no longer needed, delete it first: ${gdf} resume ${name}${flags}`,
     ].join('\n'),
   );
 };
@@ -127,17 +131,17 @@ const turnIn = async (session: Session, reading: Reading, { to, dryRun }: Wanted
   const { region } = reading;
   const failed = (says: string): Turned => ({ region, isDone: false, says, inForce: undefined });
   const why = ({ outcome, detail }: { readonly outcome: string; readonly detail: string }): string =>
-    outcome === 'dark' ? 'no answer' : explain(detail, session.place(region));
+    outcome === 'dark' ? 'no response' : explain(detail, session.place(region));
   const before = await reading.before;
-  // A pause with an end must not replace a switch that nobody has seen.
+  // A pause with an end time must not replace a switch that could not be read.
   if (before.outcome !== 'answered' && (dryRun || to?.until !== undefined))
     return failed(`not changed, because the switch could not be read: ${why(before)}`);
   const read = dryRun ? asIfWritten(to) : await writeAndRead(session, reading, to);
-  if (read.outcome !== 'answered') return failed(`the change is not confirmed: ${why(read)}`);
+  if (read.outcome !== 'answered') return failed(`the change could not be confirmed: ${why(read)}`);
   const now = Date.now();
   const inForce = automationKnown({ configured: await reading.configured, read }, now);
   if (read.value?.value !== (to && JSON.stringify(to)))
-    return { ...failed(`somebody else changed the switch at the same time`), inForce };
+    return { ...failed(`someone else changed the switch at the same time`), inForce };
   const old = valueIfAnswered(before);
   const replaces =
     before.outcome === 'answered' ? old && switchText(old, now) : 'unknown, because it could not be read';

@@ -6,16 +6,16 @@ import { UsageError } from '../usage-error.ts';
 const units: Readonly<Record<string, number>> = { s: 1000, m: minuteMs, h: hourMs, d: dayMs };
 
 /**
- * The instant that a duration such as `1h30m`, a date, or a time with its zone means. A date means 00:00 UTC. Throws
- * `UsageError` if the text is invalid, or if the instant is past or too late for the switch. Pure.
+ * Parses a duration such as `1h30m`, a date, or a time with a time zone into a timestamp. A date means 00:00 UTC.
+ * Throws `UsageError` if the text is invalid, or if the time is in the past or too far ahead for the switch. Pure.
  */
 export const instantOf = (text: string, now: Date): string => {
   const duration = durationIn(text);
   const at = duration === undefined ? timeIn(text) : now.getTime() + duration;
-  if (at === undefined) throw new UsageError(`--until: '${text}' is not a valid time. Write ${adviceOn(text, now)}.`);
+  if (at === undefined) throw new UsageError(`--until: '${text}' is not a valid time. Use ${adviceOn(text, now)}.`);
   if (at <= now.getTime()) throw new UsageError(`--until: ${text} is not in the future.`);
   if (at - now.getTime() > maxSwitchDays * dayMs)
-    throw new UsageError(`--until: ${text} is more than ${maxSwitchDays} days away. For longer, leave out --until.`);
+    throw new UsageError(`--until: ${text} is more than ${maxSwitchDays} days away. For a longer pause, omit --until.`);
   return new Date(at).toISOString();
 };
 
@@ -27,7 +27,7 @@ const durationIn = (text: string): number | undefined =>
       )
     : undefined;
 
-/** Also takes a time as gdf prints it. `Date.parse` alone would take February 30. */
+/** Also accepts a time in the format that gdf prints. `Date.parse` alone would accept February 30. */
 const timeIn = (text: string): number | undefined => {
   const iso = text
     .toUpperCase()
@@ -38,13 +38,14 @@ const timeIn = (text: string): number | undefined => {
   return z.iso.datetime({ offset: true }).safeParse(iso).success ? Date.parse(iso) : undefined;
 };
 
-/** The valid text that is nearest to what people typed, or else examples. */
+/** Suggests the valid text that is closest to the input, or otherwise gives examples. */
 const adviceOn = (text: string, now: Date): string => {
   const short = text
     .toLowerCase()
     .replace(/ *(sec|second|min|minute|hr|hour|day)s? */g, (word) => word.trim().charAt(0));
   if (durationIn(short) !== undefined) return short;
-  if (timeIn(`${text}Z`) !== undefined) return `${text.replace(' ', 'T')}Z for UTC, or add your zone, such as +01:00`;
+  if (timeIn(`${text}Z`) !== undefined)
+    return `${text.replace(' ', 'T')}Z for UTC, or add your UTC offset, such as +01:00`;
   const later = new Date(now.getTime() + 2 * dayMs).toISOString();
   return `30m, 1h30m, 2d, ${later.slice(0, 10)} or ${later.slice(0, 13)}:00Z`;
 };

@@ -13,9 +13,12 @@ import type { Status } from '../status/read-status.ts';
 import { standbyIn } from '../status/standby.ts';
 import { alarming, availabilityStyles, type Piece, warning } from '../text.ts';
 
-/** The cells of an overview. None claims more than the details do. All of it is pure. */
+/**
+ * The cells of an overview table. A cell never claims more than the detailed view does. Every function in this file is
+ * pure.
+ */
 
-/** `accepted` is about the cache at its last check. ECS services have their own column. */
+/** `accepted` refers to the cache at its last check. ECS services have their own column. */
 export const writesCell = (
   { state, clients }: Pick<Lead, 'state' | 'clients'>,
   { outage, now }: { readonly outage: Outage | undefined; readonly now: number },
@@ -28,7 +31,7 @@ export const writesCell = (
   return { text: isAccepted ? 'accepted' : 'unknown', style: availabilityStyles[state] };
 };
 
-/** The worst state of the services, or how many have the current host. */
+/** Shows the worst service state, or how many services have the current endpoint. */
 export const servicesCell = (services: readonly PlacedState[] = []): Piece | undefined => {
   if (services.length === 0) return undefined;
   const lagging = laggingAmong(services).map(({ state }) => state);
@@ -55,14 +58,17 @@ export const standbyCell = (status: Status): Piece => {
   return warning(isRead ? 'none' : 'unknown');
 };
 
-/** The Region of the advised or running restore. Otherwise the one that would restore after the loss of a Region. */
+/**
+ * Returns the Region of the recommended or running restore, or otherwise the Region that would restore after a Region
+ * outage.
+ */
 export const restoreTarget = (reading: CacheReading): CacheRegion | undefined => {
   const { cache, regions, run } = reading;
   const target = adviceOf(reading, '').move?.to ?? run?.region ?? refugeOf(cache, regionInUse(regions));
   return regions.find(({ region }) => region === target);
 };
 
-/** The age of the newest good backup in that Region. */
+/** Shows the age of the last good backup in the restore target Region. */
 export const backupCell = (reading: CacheReading): Piece => {
   const backup = restoreTarget(reading)?.backup;
   if (!backup) return warning('none');

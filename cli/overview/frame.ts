@@ -4,14 +4,17 @@ import { isSilent } from '../status/read-region.ts';
 import type { Status } from '../status/read-status.ts';
 import { type Line, type Piece, table } from '../text.ts';
 
-/** What the overviews of `gdf status` and `gdf ready` share. All of it is pure. */
+/** Code shared by the `gdf status` and `gdf ready` overviews. Every function in this file is pure. */
 
 export interface Readings {
   readonly datastores: readonly Status[];
   readonly caches: readonly CacheReading[];
 }
 
-/** The Regions that answer for no datastore or cache. The first line names them, so no warning has to. */
+/**
+ * Lists the Regions that did not respond for any datastore or cache. The headline lists them, so warnings do not repeat
+ * them.
+ */
 export const silentRegions = ({ datastores, caches }: Readings): readonly Region[] => {
   const reads = [...datastores.flatMap(({ regions }) => regions), ...caches.flatMap(({ regions }) => regions)];
   return [...Map.groupBy(reads, ({ region }) => region)].flatMap(([region, those]) =>
@@ -20,14 +23,14 @@ export const silentRegions = ({ datastores, caches }: Readings): readonly Region
 };
 
 export const headline = (silent: readonly Region[]): Line => [
-  ...silent.map((region): Piece => ({ text: `${region} does not answer. `, style: 'bad' })),
-  { text: 'For details, add a name to the command.', style: 'dim' },
+  ...silent.map((region): Piece => ({ text: `${region} is not responding. `, style: 'bad' })),
+  { text: 'For details, run the command with a name.', style: 'dim' },
 ];
 
-/** The cells of a row, by the title of their column. */
+/** The cells of a row, keyed by column title. */
 export type Cells<Title extends string> = { readonly [Each in Title]?: Piece | undefined };
 
-/** A table without the columns that no row fills. */
+/** Builds a table, omitting columns that are empty in every row. */
 export const sparseTable = <Title extends string>(
   titles: readonly Title[],
   rows: readonly Cells<Title>[],
@@ -37,8 +40,8 @@ export const sparseTable = <Title extends string>(
   return table(used, rows.map(cellsOf));
 };
 
-/** The last line if the exit status is 0, and would be 1 with `--caches`. */
+/** Printed last if the exit status is 0 but would be 1 with `--caches`. */
 export const uncountedCaches: Line = {
-  text: 'The exit status is 0 only because it ignores backed-up caches. To count them, add --caches.',
+  text: 'The exit status is 0 only because it ignores backed-up caches. To include them, add --caches.',
   style: 'warn',
 };

@@ -3,22 +3,25 @@ import { groupsBy } from '../groups-by.ts';
 import { gdf } from '../programs.ts';
 import { compact, type Line, type Style } from '../text.ts';
 
-/** The lines below the table of an overview. What applies to several rows is printed once. All of it is pure. */
+/**
+ * The lines below an overview table. A note that applies to several rows is printed once. Every function in this file
+ * is pure.
+ */
 
 export interface Entry {
   readonly name: string;
   readonly kind: 'datastore' | 'backed-up cache';
 }
 
-/** A warning or a step, in the words of the details. */
+/** A warning or next step, worded as in the detailed view. */
 export interface Note {
   readonly text: string;
   readonly style: Style | undefined;
-  /** The Region that it applies to, unless the text says so. */
+  /** The Region that the note applies to, unless the text already mentions it. */
   readonly region?: Region | undefined;
 }
 
-/** One line for each distinct note, after the names that it applies to. */
+/** Formats one line per distinct note, prefixed with the names that it applies to. */
 export const noteLines = <Each extends Entry>(
   all: readonly Each[],
   notesOf: (entry: Each) => readonly Note[],
@@ -41,13 +44,16 @@ export const noteLines = <Each extends Entry>(
   );
 };
 
-/** A time of day, or the figure of a duration. Caches that fail or move together differ in these by some seconds. */
+/**
+ * Matches a time of day or the number in a duration. These can differ by a few seconds between caches that fail or move
+ * together.
+ */
 const times = /(?<= )(?:(\d\d):\d\d:\d\d(?= UTC)|\d+(?= (?:s|min|hours)\b))/g;
 
-/** The hour stays, so that no range spans midnight. */
+/** Keeps the hour, so that a range never spans midnight. */
 const withoutTimes = (text: string): string => text.replace(times, '$1#');
 
-/** Replaces each time in which the notes differ with its range. */
+/** Replaces each time that differs between the notes with a range. */
 const withRanges = (text: string, notes: readonly Note[]): string => {
   const found = notes.map((note) => [...(note.text.match(times) ?? [])]);
   return text.replace(times, (own) => {
@@ -58,7 +64,7 @@ const withRanges = (text: string, notes: readonly Note[]): string => {
 
 const maxListed = 3;
 
-/** Such as `sessions, carts`, or `Each datastore except orders`. */
+/** Builds a label such as `sessions, carts` or `Each datastore except orders`. */
 const labelOf = (names: readonly string[], all: readonly Entry[]): string => {
   if (names.length <= maxListed) return names.join(', ');
   const kinds = [...new Set(all.flatMap(({ name, kind }) => (names.includes(name) ? kind : [])))];
@@ -73,7 +79,10 @@ interface Command {
   readonly options: readonly string[];
 }
 
-/** A text without its entry's name. Only commands and "NAME is" change, because a name may be an ordinary word. */
+/**
+ * Removes the entry's name from a text. Only commands and "NAME is" are changed, because a name can be an ordinary
+ * word.
+ */
 const generalised = (
   { text, name }: { readonly text: string; readonly name: string },
   argument: (command: Command) => string,
@@ -85,7 +94,10 @@ const generalised = (
       (_, verb: string, options: string) => `${verb}${argument({ verb, options: options.split(' ') })}${options}`,
     );
 
-/** What makes one command act on exactly these names. A command that takes only one gets a placeholder. */
+/**
+ * Returns the argument that makes a command act on exactly these names. A command that accepts only one name gets a
+ * placeholder.
+ */
 const argumentFor = (
   { verb, options }: Command,
   { names, all }: { readonly names: readonly string[]; readonly all: readonly Entry[] },

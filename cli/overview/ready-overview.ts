@@ -22,7 +22,7 @@ const titles = ['NAME', 'READY', 'FALLBACK', 'FALLBACK TEST', 'FINDINGS'] as con
 
 type Reader = Pick<Session, 'config' | 'flags' | 'awsFlags' | 'place'>;
 
-/** The details of one Region. */
+/** The readiness details for one Region. */
 type Check = Row & { readonly region: Region; readonly failure?: string };
 
 interface ReadyEntry extends Entry {
@@ -34,7 +34,7 @@ interface ReadyEntry extends Entry {
   readonly expiry?: readonly string[];
 }
 
-/** `gdf ready` for several datastores and caches: one row each, then the findings, then the next steps. Pure. */
+/** Formats `gdf ready` for several datastores and caches: one row each, followed by findings and next steps. Pure. */
 export const readyOverview = (
   readings: Readings & { readonly services: readonly ServiceReadiness[] },
   session: Reader,
@@ -44,7 +44,7 @@ export const readyOverview = (
     ...readings.datastores.map((each) => datastoreEntry(each, session)),
     ...readings.caches.map((each) => cacheEntry(each, session)),
   ].map((entry) => withServices(entry, readings.services));
-  // In an outage, a finding that blocks nothing can wait. Its row still names it.
+  // During an outage, non-blocking findings can wait. They are still listed in the table.
   const isUrgent = silent.length > 0 || all.some((each) => each.isInOutage);
   const shown = (check: Check): Check => ({
     ...check,
@@ -114,7 +114,7 @@ const withServices = (entry: ReadyEntry, all: readonly ServiceReadiness[]): Read
     return { ...each, findings: [], ...row, text: `ECS services: ${row.text}` };
   });
   const isBlocked = findingsIn(checks).some(({ isBlocking }) => isBlocking);
-  // Services that could not be checked, as in a lost Region, stop neither a failover nor a restore.
+  // Services that could not be checked, for example in a failed Region, do not block a failover or a restore.
   const isUnknown = entry.cells.READY !== no && services.some((each) => !each.isReady);
   const READY = isBlocked ? no : isUnknown ? warning('unknown') : entry.cells.READY;
   return { ...entry, cells: { ...entry.cells, READY }, checks: [...entry.checks, ...checks] };
@@ -133,7 +133,7 @@ const notesOf = (
   { region, state, text, failure, notes = [], findings = [] }: Check,
   { config, silent }: { readonly config: Audience; readonly silent: readonly Region[] },
 ): readonly Note[] => {
-  // Without a failure, an `unready` heading only sums up its findings.
+  // Without a failure, an `unready` heading only summarises its findings.
   const heading = failure ? [alarming(text)] : state === 'unconfirmed' ? [warning(text)] : [];
   const ofCheck = silent.includes(region) ? [] : [...heading, ...notes.map(warning)];
   return [
@@ -153,29 +153,29 @@ const findingNote = ({ text, hints, isBlocking, section, deletion }: Finding, co
   return { text: [ended(text), ...remedy].join(' '), style };
 };
 
-/** Each cache has its own figures, but many share a remedy. */
+/** The figures differ per cache, but many caches share the same remedy. */
 const expiryLines = (all: readonly ReadyEntry[]): readonly Line[] => [
   ...noteLines(all, ({ expiry = [] }) => expiry.slice(0, 1).map(warning)),
   ...noteLines(all, ({ expiry = [] }) => expiry.slice(1).map((text) => ({ text, style: undefined }))),
 ];
 
 const stepsOf = ({ name, isInOutage: isDown, step }: ReadyEntry, { flags }: Reader): readonly Note[] => {
-  if (isDown) return [alarming(`There may be an outage now. See what to do first: ${gdf} status ${name}${flags}`)];
+  if (isDown) return [alarming(`An outage may be in progress. For the next step, run: ${gdf} status ${name}${flags}`)];
   return step === undefined ? [] : [{ text: step, style: 'strong' }];
 };
 
-/** Each command has its own line, so that people can copy them together. */
+/** Prints each command on its own line, so that they can be copied together. */
 const deletionLines = (findings: readonly Finding[]): readonly Line[] => {
   const deletions = findings.flatMap(({ deletion }) => deletion ?? []);
   const listed = (text: string, commands: readonly string[]): readonly Line[] =>
     commands.length > 0 ? [{ text, style: 'strong' }, ...[...new Set(commands)].map(indented)] : [];
   return [
     ...listed(
-      'To see first what each cluster holds:',
+      'First, check what each cluster contains:',
       deletions.flatMap(({ comparison }) => comparison ?? []),
     ),
     ...listed(
-      'When no restore is using a cluster and nobody needs its keys, delete it:',
+      'If no restore is using a cluster and you do not need its keys, delete it:',
       deletions.map(({ command }) => command),
     ),
   ];

@@ -23,7 +23,9 @@ import type { Cells } from './frame.ts';
 import type { Entry, Note } from './notes.ts';
 import { caveatsOf, warningsIn } from './warnings.ts';
 
-/** What the overview of `gdf status` takes from the details of one datastore or cache. All of it is pure. */
+/**
+ * Builds a `gdf status` overview entry from the details of one datastore or cache. Every function in this file is pure.
+ */
 
 export const statusTitles = ['NAME', 'WRITES', 'REGION', 'FALLBACK', 'SERVICES', 'NEXT'] as const;
 
@@ -31,22 +33,22 @@ export interface StatusEntry extends Entry {
   readonly cells: Cells<(typeof statusTitles)[number]>;
   readonly warnings: readonly Note[];
   readonly action: Action | undefined;
-  /** All other steps. */
+  /** The remaining steps. */
   readonly steps: readonly Note[];
-  /** `gdf approve --all` or `gdf restore --all` would consider it. */
+  /** Whether `gdf approve --all` or `gdf restore --all` would consider this entry. */
   readonly isInAll: boolean;
 }
 
-/** A step that fits into a cell, and that one command takes for several rows. */
+/** A step that fits in a cell and that one command can perform for several rows. */
 export interface Action {
   readonly code: 'approve' | 'restore' | 'wait';
-  /** One word, so that the table fits into 80 columns. */
+  /** A single word, so that the table fits in 80 columns. */
   readonly cell: string;
-  /** When a request expires, as Unix time in milliseconds. */
+  /** The expiry of an approval request, as Unix time in milliseconds. */
   readonly deadline?: number;
-  /** The same step as the details print it. */
+  /** The same step as worded in the detailed view. */
   readonly todo: string | undefined;
-  /** When to take it. It begins a sentence. */
+  /** The condition for taking the step, phrased as the start of a sentence. */
   readonly condition?: string | undefined;
 }
 
@@ -68,7 +70,7 @@ export const datastoreEntry = (status: Status, context: Context): StatusEntry =>
     cache: status.datastore,
     lead: withoutRepeatedPath(lead),
     isReplaced: (successor ?? unpublished) !== undefined,
-    // The roles are unknown in an outage.
+    // The roles are unknown during an outage.
     inUse: highestPublishedIn(regions)?.primaryRegion,
     details: detailLines(status, context),
     cells: {
@@ -88,7 +90,7 @@ const datastoreAction = (status: Status, hints: Hints): Action | undefined => {
   if (step.code !== 'Answer') return undefined;
   const incident = valueIfAnswered(regions.find(({ region }) => region === step.region)?.incident);
   const request = incident && pendingQuestion(incident, now);
-  // `gdf approve --all` leaves a separation open.
+  // `gdf approve --all` skips separations.
   if (!request || request.asked.action === 'separate') return undefined;
   const deadline = Date.parse(deadlineOf(request, incident.gameDayPause, now));
   return { code: 'approve', cell: 'approve', deadline, todo };
@@ -111,7 +113,7 @@ export const cacheEntry = (reading: CacheReading, context: Context): StatusEntry
         : { WRITES: `see ${follows}`, REGION: undefined, FALLBACK: backupCell(reading) },
     action: cacheAction(reading, context),
     lastSteps: [
-      ...(moveHome ? [`To see how to move home with the current data: ${moveHome}`] : []),
+      ...(moveHome ? [`To preview a failback with the current data: ${moveHome}`] : []),
       ...waysHome(reading, context.flags).map((way) => `If your application cannot reach ${inUse}, ${way}`),
     ],
     isInAll: outage !== undefined,
@@ -127,7 +129,9 @@ const cacheAction = (reading: CacheReading, { flags }: Hints): Action | undefine
   return { code: 'wait', cell: 'restoring', todo: todos[0] };
 };
 
-/** Unless a cache is away from home or about to move, this warning only repeats the one about its ECS services. */
+/**
+ * Unless a cache is outside its home Region or about to move, this warning only repeats the one about its ECS services.
+ */
 const withoutRepeatedPath = (lead: Lead): Lead => ({
   ...lead,
   warnings: lead.warnings.filter((each) => !statementsIn(each).some(({ code }) => code === 'NeedsPath')),
@@ -137,7 +141,7 @@ interface Found extends Omit<StatusEntry, 'warnings' | 'steps'> {
   readonly cache: Listing;
   readonly lead: Lead;
   readonly inUse: Region | undefined;
-  /** Another Region may have taken over from that one. */
+  /** Another Region may have taken over from `inUse`. */
   readonly isReplaced?: boolean;
   readonly details: readonly Line[];
   readonly services?: readonly PlacedState[];
@@ -149,7 +153,7 @@ const entryOf = (found: Found, { config, silent }: Context): StatusEntry => {
   const todos = lead.isIdle ? [] : [lead.todo, ...lead.moreTodos].map((each) => print(config, each));
   const steps = [...todos.filter((each) => each !== action?.todo), ...lastSteps];
   const isLost = inUse !== undefined && silent.includes(inUse) && !found.isReplaced;
-  // It goes without saying that no service uses a cache in a lost Region.
+  // There is no need to warn that no service uses a cache in a failed Region.
   const unused = isLost && serviceWarning(cache, { stage: 'past', to: inUse, services });
   return {
     name,

@@ -9,7 +9,7 @@ import { headline, type Readings, silentRegions, sparseTable } from './frame.ts'
 import { noteLines } from './notes.ts';
 import { type Action, cacheEntry, datastoreEntry, type StatusEntry, statusTitles } from './status-entries.ts';
 
-/** `gdf status` for several datastores and caches: one row each, then the warnings, then the next steps. Pure. */
+/** Formats `gdf status` for several datastores and caches: one row each, followed by warnings and next steps. Pure. */
 export const statusOverview = (readings: Readings, { config, flags }: Hints): readonly Line[] => {
   const context = { config, flags, silent: silentRegions(readings) };
   const all = [
@@ -24,7 +24,7 @@ export const statusOverview = (readings: Readings, { config, flags }: Hints): re
     ...approvalLines(all, flags),
     ...restoreLines(all, flags),
     ...others,
-    ...(withAction(all, 'wait').length > 0 && !offersWatch ? [stepLine('To follow the progress', watch)] : []),
+    ...(withAction(all, 'wait').length > 0 && !offersWatch ? [stepLine('To watch the progress', watch)] : []),
   ];
   return [
     headline(context.silent),
@@ -38,7 +38,7 @@ export const statusOverview = (readings: Readings, { config, flags }: Hints): re
 const withAction = (all: readonly StatusEntry[], code: Action['code']): readonly StatusEntry[] =>
   all.filter(({ action }) => action?.code === code);
 
-/** `--all` is advised only if it would act on no row that has another step. */
+/** `--all` is suggested only if it would not affect any row that needs a different step. */
 const areAll = (these: readonly StatusEntry[], all: readonly StatusEntry[]): boolean =>
   these.length > 1 && all.every((each) => !each.isInAll || each.kind !== these[0]?.kind || these.includes(each));
 
@@ -48,10 +48,12 @@ const approvalLines = (all: readonly StatusEntry[], flags: string): readonly Lin
   if (!first) return [];
   const which = areAll(these, all) ? '--all' : second ? 'NAME' : first.name;
   const deadline = timeOf(Math.min(...these.flatMap(({ action }) => action?.deadline ?? [])));
-  return [stepLine(`To answer ${counted(these.length, 'request')} by ${deadline}`, `${gdf} approve ${which}${flags}`)];
+  return [
+    stepLine(`To respond to ${counted(these.length, 'request')} by ${deadline}`, `${gdf} approve ${which}${flags}`),
+  ];
 };
 
-/** A restore loses writes, so it keeps its condition. */
+/** A restore loses writes, so the suggestion keeps its condition. */
 const restoreLines = (all: readonly StatusEntry[], flags: string): readonly Line[] =>
   groupsBy(withAction(all, 'restore'), ({ action }) => `${action?.condition}`).map((these) => {
     const which = areAll(these, all) ? '--all' : these.map(({ name }) => name).join(' ');

@@ -4,7 +4,10 @@ import type { Lead } from '../../functions/paging/lead/lead.ts';
 import { availabilityStyles, isHang, type Line, type Piece, rendered, type Style } from '../text.ts';
 import type { Note } from './notes.ts';
 
-/** The warnings in the details of a status. They are found by their style, so a new one needs no code here. Pure. */
+/**
+ * Extracts the warnings from a detailed status. They are identified by their style, so a new warning does not need any
+ * code here. Pure.
+ */
 export const warningsIn = (details: readonly Line[], silent: readonly Region[]): readonly Note[] =>
   details.flatMap((line): readonly Note[] => {
     const pieces = [line].flat();
@@ -15,7 +18,7 @@ export const warningsIn = (details: readonly Line[], silent: readonly Region[]):
     if (titles[0] !== 'REGION' || typeof region !== 'string') return [{ text: inOneSentence(line), style }];
     if (silent.includes(region)) return [];
     return cells.flatMap((cell, column) => {
-      // A cell that stands alone is about the whole Region.
+      // If a row has only one cell after the Region, that cell applies to the whole Region.
       const title = cells.length > 2 ? `${titles[column]?.toLowerCase()}: ` : '';
       return severityOf(cell) ? { region, text: `${title}${rendered(cell, false)}`, style: severityOf(cell) } : [];
     });
@@ -27,8 +30,9 @@ const severityOf = (piece: Piece): Style | undefined =>
 const inOneSentence = (line: Line): string => rendered(line, false).trim().replace(/ {2,}/g, ': ');
 
 /**
- * What the first line of a status says beyond its row: why writes fail, and each sentence that follows the evidence.
- * `isExplained`: the Region in use does not answer, which the overview says once. Pure.
+ * Extracts the parts of a status headline that its table row does not show: why writes are failing, and each sentence
+ * after the evidence. `isExplained` means that the active Region is unreachable, which the overview states only once.
+ * Pure.
  */
 export const caveatsOf = ({ line, clients, state }: Lead, isExplained: boolean): readonly Note[] => {
   if (!isObserved(clients)) return [];

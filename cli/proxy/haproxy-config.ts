@@ -1,6 +1,6 @@
 import { authorityFile, defaultAddresses, type Member, type ProxyPlan } from './plan.ts';
 
-/** The text of haproxy.cfg. The files in `lua/` rely on its variables, and on the names of its sections. Pure. */
+/** Generates haproxy.cfg. The files in `lua/` depend on its variables and section names. Pure. */
 export const haproxyConfig = (plan: ProxyPlan): string =>
   `${[
     usage,
@@ -16,17 +16,17 @@ export const haproxyConfig = (plan: ProxyPlan): string =>
   ].join('\n\n')}\n`;
 
 const variable = (name: string): string => `\${${name}}`;
-/** No two proxies of a machine have the same one, so it also names the proxy's own sockets. */
+/** The status address is unique per proxy on a machine, so it is also used to name the proxy's internal sockets. */
 const status = variable('PROXY_STATUS');
 
 const usage = `#
-# The environment holds all settings. An empty variable counts as unset.
-#   CACHE_PASSWORD, CACHE_USER  the login for health checks. The application sends its own.
+# All settings come from environment variables. An empty variable is treated as unset.
+#   CACHE_PASSWORD, CACHE_USER  the credentials for health checks. The application sends its own.
 #   PROXY_LISTEN                the address for the application, without TLS (default: ${defaultAddresses.listen})
 #   PROXY_STATUS                the address of /ready and /metrics (default: ${defaultAddresses.status})
-#   PROXY_EPOCH_FILE            a writable file that keeps the highest epoch across a restart
-#   PROXY_CA_FILE               a file with the authorities to trust
-#   PROXY_STALE_READS           true sends connections to a replica while the primary is lost (default: false)
+#   PROXY_EPOCH_FILE            a writable file that stores the highest epoch across restarts
+#   PROXY_CA_FILE               a file with the certificate authorities to trust
+#   PROXY_STALE_READS           true sends connections to a replica while the primary is down (default: false)
 
 .if !version_atleast(2.6) || !feature(LUA) || !feature(OPENSSL)
   .alert "These files need HAProxy 2.6 or later, built with Lua and OpenSSL."
@@ -51,16 +51,16 @@ ${Object.entries(defaults)
 
 const globalSection = ({ datastore, members }: ProxyPlan): string => `global
   default-path config
-  # No connection may be routed while Lua moves the primary. So there is one thread, and no step is interrupted.
+  # Connections must not be routed while Lua switches the primary, so use one thread and never preempt Lua.
   nbthread 1
   tune.lua.forced-yield 1000000
-  # Above the limits of the frontends, so that a health check can always connect.
+  # Higher than the frontend limits, so that a health check can always connect.
   maxconn 4100
-  # With too few files for that, Lua admits fewer connections.
+  # If the open file limit is too low for this, Lua admits fewer connections.
   no strict-limits
-  # After a move, all clients connect at once. Their TLS handshakes must not starve the health checks.
+  # After a failover, all clients reconnect at once. Their TLS handshakes must not starve the health checks.
   tune.maxaccept 4
-  # Two proxies with one address would otherwise share its connections, without an error.
+  # Otherwise, two proxies on the same address would silently share its connections.
   noreuseport
   setenv PROXY_DATASTORE ${datastore}
   setenv PROXY_MEMBERS "${members
@@ -68,7 +68,7 @@ const globalSection = ({ datastore, members }: ProxyPlan): string => `global
     .toSorted()
     .join(' ')}"
 .if feature(EPOLL)
-  # Linux has abstract sockets, which need no writable folder.
+  # Linux has abstract sockets, which do not need a writable folder.
   setenv PROXY_SOCKETS "abns@gdf-${status}-"
 .else
   setenv PROXY_SOCKETS "unix@/tmp/gdf-${status}-"
@@ -83,7 +83,7 @@ const resolversSection = ({ nameserver }: ProxyPlan): string => `resolvers dns
   ${nameserver ? `nameserver given ${nameserver}` : 'parse-resolv-conf'}
   accepted_payload_size 4096
   timeout resolve 1s
-  # While DNS fails, each member keeps its last address. HAProxy allows no longer time.
+  # While DNS is failing, each member keeps its last address. 24d is the maximum that HAProxy allows.
   hold nx 24d
   hold other 24d
   hold refused 24d
@@ -103,59 +103,59 @@ const defaultsSection = ({ tls }: ProxyPlan): string =>
 
 const applicationSection = `frontend application
   bind "${variable('PROXY_LISTEN')}"
-  # Above Lua's limit, so that a refused client hears why.
+  # Higher than Lua's limit, so that a rejected client receives the reason.
   maxconn 4020
-  # Subscribers and blocking commands are silent for long.
+  # Subscribers and blocking commands can be idle for a long time.
   timeout client 24d
   timeout client-fin 5s
   option clitcpka
   tcp-request session set-var(sess.rank) fe_conn
   tcp-request inspect-delay 24d
   tcp-request content lua.refuse_excess
-  # This waits for the first byte. No command begins with that of a TLS handshake.
+  # This waits for the first byte. No command starts with the same byte as a TLS handshake.
   tcp-request content lua.refuse_tls if { req.payload(0,1) -m bin 16 }
-  # Without a route, a new connection waits. A refusal would make the client back off.
+  # If there is no route, a new connection waits. Rejecting it would make the client back off.
   tcp-request content lua.await_route
   use_backend stale-reads if { nbsrv(stale-reads) gt 0 }
   default_backend primary`;
 
 const routeSections = (plan: ProxyPlan): string =>
-  `# Lua gives the weight 1 to at most one server of the next two backends, and only after a health check of its address.
-# Do not add "option nolinger": it drops the last command of a client that sends and closes.
+  `# Lua sets weight 1 on at most one server in the next two backends, and only after checking that server's address.
+# Do not add "option nolinger": it drops the last command if a client closes right after sending it.
 ${['primary', 'stale-reads'].map((name) => routeSection(name, plan)).join('\n\n')}`;
 
 const routeSection = (name: string, plan: ProxyPlan): string => `backend ${name}
   balance roundrobin
   tcp-response content lua.note_handshake
-  # The TLS handshake counts too, and a busy server answers it late.
+  # The timeout includes the TLS handshake, which can be slow on a busy server.
 .if version_atleast(3.2)
   timeout connect 24d
 .else
-  # Older versions cannot end a connection during its handshake. This ends it before a failover does.
+  # Older versions cannot close a connection during its handshake, so it must time out before a failover.
   timeout connect 35s
 .endif
   timeout server 24d
   timeout server-fin 5s
   option srvtcpka
 .if feature(EPOLL)
-  # A NAT gateway or a firewall forgets a connection that is idle for some minutes.
+  # NAT gateways and firewalls drop connections that are idle for a few minutes.
   srvtcpka-idle 60s
-  # Older versions cannot end a connection whose buffers are full, so the kernel must.
+  # Older versions cannot close a connection whose buffers are full, so the kernel has to do it.
   ${plan.members.map((member) => `${routeServer(member, plan)} tcp-ut 10s`).join('\n  ')}
 .else
   ${plan.members.map((member) => routeServer(member, plan)).join('\n  ')}
 .endif`;
 
-/** No connection goes to this address: Lua replaces it before it opens the server. */
+/** This address is never used, because Lua replaces it before enabling the server. */
 const routeServer = (member: Member, plan: ProxyPlan): string =>
   `server ${member.region} ipv4@127.0.0.1:${member.port}${verification(member, plan)}`;
 
 const checkSection = (member: Member, plan: ProxyPlan): string => {
   const { region } = member;
-  return `# The health checks of ${region} go through here, because Lua's own TLS verifies no certificate.
+  return `# Health checks for ${region} go through this listener, because Lua's TLS does not verify certificates.
 listen check-${region}
   bind "${variable('PROXY_SOCKETS')}${region}"
-  # This prints nothing. Only a log format can tell Lua why a connection failed.
+  # This does not log anything. A log format is the only way to pass the reason for a failure to Lua.
   log ring@buf0 local0 emerg
   log-format "%[lua.note_end_of_check(${region})]"
   balance roundrobin
@@ -173,7 +173,7 @@ const checkServer = (member: Member, plan: ProxyPlan): string => {
 const verification = ({ host }: Member, { tls }: ProxyPlan): string =>
   tls ? ` sni str(${host}) verifyhost ${host}` : '';
 
-const addressesSection = `# After a reload, the old process asks here for the members' addresses.
+const addressesSection = `# After a reload, the old process gets the members' addresses from this frontend.
 frontend addresses
   bind "${variable('PROXY_SOCKETS')}addresses"
   maxconn 5

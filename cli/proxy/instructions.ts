@@ -5,29 +5,29 @@ import { configFile, defaultAddresses } from './plan.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** What decides how a proxy is started. */
+/** The inputs that determine how a proxy is started. */
 export interface Start {
   readonly folder: string;
   readonly hasLogin: boolean;
-  /** Only the sandbox tells its password. */
+  /** Only the sandbox provides its password. */
   readonly sandbox?: { readonly password?: string | undefined } | undefined;
-  /** That of gdf. HAProxy may inherit the same one. An empty variable counts as unset. */
+  /** gdf's environment, which HAProxy may inherit. An empty variable is treated as unset. */
   readonly environment: Environment;
 }
 
 const placeholder = 'PASSWORD';
 
-/** HAProxy's command, and the URL that reaches the proxy which this command starts. Prints no real password. Pure. */
+/** Returns the command that starts HAProxy and the URL for connecting to it. Never prints a real password. Pure. */
 export const instructions = (start: Start): readonly string[] => {
   const variables = { ...loginVariables(start), ...otherVariables(start.environment) };
   const destination = destinationOf(variables.PROXY_LISTEN ?? '') ?? { hostAndPort: defaultAddresses.listen };
   return [
-    'Start HAProxy 2.6 or later beside your application:',
+    'Start HAProxy 2.6 or later alongside your application:',
     `  ${[...assignments(variables, start.environment), 'haproxy -f', shellWord(configIn(start.folder))].join(' ')}`,
     '',
     'socket' in destination
-      ? `Give the application the socket ${destination.socket}, or this URL if its library reads it:`
-      : 'Give the application this URL:',
+      ? `Point the application to the socket ${destination.socket}, or to this URL if its client library supports it:`
+      : 'Point the application to this URL:',
     `  ${urlOf(destination, variables)}`,
     '',
     ...(variables.CACHE_PASSWORD === placeholder ? onPlaceholder(variables) : []),
@@ -35,7 +35,7 @@ export const instructions = (start: Start): readonly string[] => {
   ];
 };
 
-/** A warning if the command does not use the `PROXY_LISTEN` of the environment. Pure. */
+/** Returns a warning if the command does not use the `PROXY_LISTEN` value from the environment. Pure. */
 export const onListenAddress = ({ PROXY_LISTEN: listen }: Environment): readonly string[] =>
   listen && !destinationOf(listen)
     ? [
@@ -43,7 +43,7 @@ export const onListenAddress = ({ PROXY_LISTEN: listen }: Environment): readonly
       ]
     : [];
 
-/** The sandbox has no user, and its own authority. */
+/** The sandbox does not have a user name, and it has its own certificate authority. */
 const loginVariables = ({ hasLogin, sandbox, environment }: Start): Environment => ({
   CACHE_USER: hasLogin && !sandbox ? environment.CACHE_USER : '',
   CACHE_PASSWORD: hasLogin ? (sandbox?.password ?? placeholder) : '',
@@ -58,15 +58,15 @@ const otherVariables = ({ PROXY_LISTEN: listen, ...others }: Environment): Envir
 });
 
 /**
- * The command repeats each value, because the user may have set it for gdf alone. It also empties a variable that
- * HAProxy must not inherit. The placeholder has the quotes that a real password needs.
+ * The command repeats each value, because the user may have set it only for gdf. It also clears any variable that
+ * HAProxy must not inherit. The placeholder is quoted, as a real password must be.
  */
 const assignments = (variables: Environment, environment: Environment): readonly string[] =>
   Object.entries(variables)
     .filter(([name, value]) => value || environment[name])
     .map(([name, value = '']) => `${name}=${value === placeholder ? `'${value}'` : shellWord(value)}`);
 
-/** HAProxy would read a leading dash as an option. */
+/** HAProxy would interpret a leading dash as an option. */
 const configIn = (folder: string): string => path.join(folder, configFile).replace(/^-/, './-');
 
 const urlOf = (destination: Destination, { CACHE_USER: user = '', CACHE_PASSWORD: password }: Environment): string => {
@@ -75,13 +75,15 @@ const urlOf = (destination: Destination, { CACHE_USER: user = '', CACHE_PASSWORD
   return `redis://${login}${destination.hostAndPort}`;
 };
 
-/** Also encodes the five characters that `encodeURIComponent` leaves, because a shell reads them. */
+/** Also encodes the five characters that `encodeURIComponent` skips, because a shell interprets them. */
 const percentEncoded = (text: string): string =>
   encodeURIComponent(text).replace(/[!'()*]/g, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`);
 
 const onPlaceholder = ({ CACHE_USER: user }: Environment): readonly string[] => [
   `Replace ${placeholder} with the cache's password. Percent-encode it only in the URL: # becomes %23.`,
-  ...(user ? [] : [`If the login has a user, also set CACHE_USER, and write USER:${placeholder}@ in the URL.`]),
+  ...(user
+    ? []
+    : [`If the credentials include a user name, also set CACHE_USER and use USER:${placeholder}@ in the URL.`]),
 ];
 
 const onOtherPorts = ({ PROXY_LISTEN: listen, PROXY_STATUS: status }: Environment): string => {

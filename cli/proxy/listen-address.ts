@@ -1,14 +1,15 @@
 import { isIPv6 } from 'node:net';
 import { isPort } from './check-plan.ts';
 
-/** Where an application on the proxy's machine connects. */
+/** The address that an application on the proxy's machine connects to. */
 export type Destination = { readonly hostAndPort: string } | { readonly socket: string };
 
-/** Reads `PROXY_LISTEN` as HAProxy's `bind` does. Undefined if no URL can name the address. Pure. */
+/** Parses `PROXY_LISTEN` as HAProxy's `bind` does. Undefined if the address cannot be expressed as a URL. Pure. */
 export const destinationOf = (listen: string): Destination | undefined => {
   const [first = ''] = listen.split(',');
   const [, family, address = ''] = /^(?:(unix|ipv4|ipv6)@)?(.*)$/.exec(first) ?? [];
-  // HAProxy and the application would read a relative path from different folders.
+  // Accept only absolute paths, because HAProxy and the application would resolve a relative path from different
+  // folders.
   if (address.startsWith('/')) return { socket: address };
   const [, bracketed, bare, port] = /^(?:\[(.+)\]|(.*)):(\d+)$/.exec(address) ?? [];
   if (family === 'unix' || !isPort(Number(port))) return undefined;
@@ -16,7 +17,7 @@ export const destinationOf = (listen: string): Destination | undefined => {
   return host === undefined ? undefined : { hostAndPort: `${host}:${Number(port)}` };
 };
 
-/** A proxy that listens on every address is reached on loopback. */
+/** A proxy that listens on all addresses is reached through the loopback address. */
 const hostInUrl = (host: string, wantsIPv6: boolean): string | undefined => {
   if (['', '*', '0.0.0.0'].includes(host)) return wantsIPv6 ? '[::1]' : '127.0.0.1';
   if (isIPv6(host)) return /^[0:]+$/.test(host) ? '[::1]' : `[${host}]`;

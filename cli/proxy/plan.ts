@@ -1,26 +1,35 @@
 import type { Region } from '../../functions/contract/region.ts';
 
-/** A member's own primary endpoint, which a failover does not change. */
+/** A member's primary endpoint, which does not change during a failover. */
 export interface Member {
   readonly region: Region;
   readonly host: string;
   readonly port: number;
 }
 
-/** Everything that the files of a proxy say. It holds no secret. */
+/** All inputs for generating a proxy's files. Does not contain secrets. */
 export interface ProxyPlan {
   readonly datastore: string;
   readonly members: readonly Member[];
   readonly tls: boolean;
-  /** The only authority to trust, as PEM text. @default those of the system */
+  /**
+   * The only certificate authority to trust, as PEM text.
+   * @default the system's certificate authorities
+   */
   readonly ca?: string | undefined;
-  /** The only DNS server to ask, as `address:port`. @default those of the system */
+  /**
+   * The only DNS server to query, as `address:port`.
+   * @default the system's DNS servers
+   */
   readonly nameserver?: string | undefined;
-  /** With `nameserver`, the address of a host until DNS answers. HAProxy warns of each host that starts without one. */
+  /**
+   * With `nameserver`, each host's initial address until DNS responds. HAProxy warns about any host that starts without
+   * one.
+   */
   readonly addresses?: Readonly<Record<string, string>> | undefined;
 }
 
-/** Where a proxy listens, unless `PROXY_LISTEN` and `PROXY_STATUS` say otherwise. */
+/** The default listen addresses. `PROXY_LISTEN` and `PROXY_STATUS` override them. */
 export const defaultAddresses = { listen: '127.0.0.1:6379', status: '127.0.0.1:8404' } as const;
 
 export const configFile = 'haproxy.cfg';

@@ -4,14 +4,17 @@ import { UsageError } from '../usage-error.ts';
 import { configFile } from './plan.ts';
 import { type ProxyFiles, writtenFor } from './proxy-files.ts';
 
-/** The files that differ from those in the folder. Throws `UsageError` if somebody else's file is in the way. */
+/**
+ * Returns the files that differ from those in the folder. Throws `UsageError` if one would overwrite a file that does
+ * not belong to this proxy.
+ */
 export const changedIn = (folder: string, files: ProxyFiles): ProxyFiles =>
   onDisk(folder, () => new Map([...files].filter(([name, text]) => differs(path.join(folder, name), text))));
 
-/** Whether a proxy may already run from this folder. */
+/** Whether a proxy may already be running from this folder. */
 export const hasProxy = (folder: string): boolean => existsSync(path.join(folder, configFile));
 
-/** Writes every file before it replaces one, so that a full disk changes nothing. Throws `UsageError`. */
+/** Stages all files before replacing any, so that a full disk leaves the folder unchanged. Throws `UsageError`. */
 export const writeInto = (folder: string, files: ProxyFiles): void =>
   onDisk(folder, () => {
     if (files.size === 0) return;
@@ -30,7 +33,7 @@ const differs = (file: string, text: string): boolean => {
   const found = readFileSync(file, 'utf8');
   const owner = writtenFor(found);
   if (owner === writtenFor(text)) return found !== text;
-  const whose = owner ? `belongs to the proxy of ${owner}` : 'is in the way, and gdf did not write it';
+  const whose = owner ? `belongs to the proxy for ${owner}` : 'already exists and was not written by gdf';
   throw new UsageError(`${file} ${whose}: choose another folder with --to`);
 };
 
@@ -40,6 +43,6 @@ const onDisk = <T>(folder: string, work: () => T): T => {
   } catch (cause) {
     const { code, message } = Object(cause);
     if (code === undefined) throw cause;
-    throw new UsageError(`--to: cannot write into ${folder} (${message}): choose another folder`, { cause });
+    throw new UsageError(`--to: cannot write to ${folder} (${message}): choose another folder`, { cause });
   }
 };

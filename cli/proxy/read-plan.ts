@@ -9,7 +9,10 @@ import { UsageError } from '../usage-error.ts';
 import type { Member, ProxyPlan } from './plan.ts';
 import { onClusterMode, whyUnserved } from './unserved.ts';
 
-/** The named datastore, or the only one. Throws `UsageError` with the way that works, if no proxy can serve it. Pure. */
+/**
+ * Resolves the specified datastore, or the only one. If the proxy does not support it, throws `UsageError` with an
+ * alternative. Pure.
+ */
 export const proxiedDatastore = (config: Config, typed: string | undefined): Named => {
   const { name } = subjectNamed(config, typed);
   const why = whyUnserved(config, name);
@@ -17,7 +20,10 @@ export const proxiedDatastore = (config: Config, typed: string | undefined): Nam
   return theDatastore(config, name);
 };
 
-/** Reads every member's endpoint from ElastiCache. Throws `UsageError` if one is unknown, or in cluster mode. */
+/**
+ * Reads every member's endpoint from ElastiCache. Throws `UsageError` if an endpoint is unknown or a member is in
+ * cluster mode.
+ */
 export const readPlan = async (session: Session, named: Named): Promise<ProxyPlan> => {
   const [datastore, { access }] = named;
   const members = await Promise.all(membersNamed(named, undefined).map((region) => readMember(session, named, region)));
@@ -31,11 +37,12 @@ const readMember = async (session: Session, [name, datastore]: Named, region: Re
   if (read.outcome !== 'answered') {
     const why = explain(read.detail, session.place(region));
     if (concernsAllCalls(read.detail)) throw new UsageError(why);
-    const remedy = read.outcome === 'refused' ? '' : '. Try again later: a failover needs no new files';
+    const remedy = read.outcome === 'refused' ? '' : '. Try again later. A failover does not require new files';
     throw new UsageError(`${needed}: ${why}${remedy}`);
   }
   const { cluster, primary: host, port, status } = read.value;
   if (cluster) throw new UsageError(onClusterMode(name));
-  if (!host) throw new UsageError(`${needed}, which is ${status} and has none: try again when it is available`);
+  if (!host)
+    throw new UsageError(`${needed}, which is ${status} and does not have one: try again when it is available`);
   return { region, host, port };
 };

@@ -14,7 +14,7 @@ import { proxiedDatastore, readPlan } from './read-plan.ts';
 
 type Options = ChangeOptions & { readonly to: string };
 
-/** Writes the files for HAProxy into a folder. Changes nothing in AWS, and reads no secret. Throws `UsageError`. */
+/** Writes the HAProxy files to a folder. Does not change anything in AWS or read any secrets. Throws `UsageError`. */
 export const writeProxy = async (typed: string | undefined, options: Options): Promise<void> => {
   const { to, dryRun } = options;
   if (to === '') throw new UsageError('--to: expected a folder, such as proxy');
@@ -36,7 +36,7 @@ export const writeProxy = async (typed: string | undefined, options: Options): P
     terminal.printData({ datastore: name, folder: to, members: plan.members, tls: plan.tls, write });
   else if (dryRun && write.length > 0) terminal.print(...write.map((file) => `Would write ${file}`));
   else {
-    const result = write.length > 0 ? `Wrote the proxy of ${name} to ${to}` : `${to} is up to date`;
+    const result = write.length > 0 ? `Wrote the proxy files for ${name} to ${to}` : `${to} is up to date`;
     const start = { folder: to, hasLogin: datastore.access.auth !== 'none', sandbox, environment: process.env };
     const restart = wasWritten && write.length > 0 ? [onRestart, ''] : [];
     terminal.print(...resultLines(result, plan), '', ...restart, ...instructions(start));
@@ -51,20 +51,20 @@ const resultLines = (result: string, { members, tls }: ProxyPlan): readonly Line
   ...columns(members.map(({ region, host, port }) => [region, `${host}:${port}`])).map(indented),
 ];
 
-const onRestart = 'A running proxy keeps its old files. Give each proxy the whole folder, and restart it.';
+const onRestart = 'A running proxy keeps using its old files. Copy the whole folder to each proxy and restart it.';
 
 const onSandbox =
-  'These files work only with this sandbox, where a proxy has a path to every Region. Write them again after each start of a sandbox.';
+  'These files work only with this sandbox, where the proxy can reach every Region. Regenerate them each time you start a sandbox.';
 
 const onPaths = ({ network }: Datastore): readonly string[] => {
   const alone = Object.entries(network).flatMap(([region, { reachesOthers }]) => (reachesOthers ? [] : [region]));
   if (alone.length === 0) return [];
   return [
-    `The configuration has no reachesOthers in ${alone.join(' and ')}. A proxy follows a failover only if it reaches the new primary: docs/proxy.md#without-a-path-between-the-vpcs`,
+    `The configuration does not set reachesOthers in ${alone.join(' and ')}. A proxy follows a failover only if it can reach the new primary: docs/proxy.md#without-a-path-between-the-vpcs`,
   ];
 };
 
-/** The file may have `announcePrimary` while the deployment does not. */
+/** The local file may set `announcePrimary` even though the deployed configuration does not. */
 const onDeployment = async (session: Session, { datastore, members }: ProxyPlan): Promise<readonly string[]> => {
   const deployed = await Promise.all(members.map(({ region }) => readDeployed(session, region, datastore)));
   const others = members.filter((_, index) => valueIfAnswered(deployed[index])?.isOther).map(({ region }) => region);

@@ -19,13 +19,13 @@ import { type Hints, todoOf } from '../status/todo.ts';
 import { type Line, placesOf, shortList, timeText } from '../text.ts';
 import { type Conclusion, checked, type Finding, findingOf, type LastCheck, type Row, rowLines } from './readiness.ts';
 
-/** What `Reconcile` in a Region found at its last check. */
+/** The result of the last readiness check by a Region's `Reconcile`. */
 interface Readiness extends LastCheck {
-  /** The alarm that shows that this Region does not watch the primary. */
+  /** The alarm that indicates that this Region is not monitoring the primary. */
   readonly unwatched?: PagingAlarm;
-  /** Why the alarms could not be read. */
+  /** The reason why the alarms could not be read. */
   readonly unreadAlarms?: string;
-  /** The verdict of `gdf status`, if that is not that all clients can write. */
+  /** The result of `gdf status`. Absent if all clients can write. */
   readonly clients?: string;
 }
 
@@ -38,8 +38,8 @@ export const isReady = ({ checkedAt, findings, unwatched, clients }: Readiness, 
   !findings.some(isBlocking);
 
 /**
- * Whether the datastores are ready for a failover. None if there are no datastores. A check may be an hour old, so a
- * good verdict has the time of the oldest check.
+ * Summarises whether the datastores are ready for a failover. Empty if there are no datastores. A check can be an hour
+ * old, so a positive result includes the time of the oldest check.
  */
 export const readinessVerdict = (all: readonly Readiness[]): readonly Conclusion[] => {
   if (all.length === 0) return [];
@@ -48,23 +48,26 @@ export const readinessVerdict = (all: readonly Readiness[]): readonly Conclusion
     const inOutage = new Set(unready.flatMap(({ clients, datastore }) => (clients ? datastore : [])));
     const others = placesOf(unready.filter(({ clients }) => !clients));
     const lines = [
-      inOutage.size > 0 && `Not ready: ${shortList([...inOutage])} may be in an outage now. The next step is above.`,
+      inOutage.size > 0 && `Not ready: ${shortList([...inOutage])} may be in an outage. See the next step above.`,
       others && `Not ready for a failover: ${others}.`,
     ];
     return lines.flatMap((text) => (text ? { state: 'unready', text } : []));
   }
-  const unread = all.some(({ unreadAlarms }) => unreadAlarms) ? ', as far as gdf could read' : '';
-  const rest = all.some(({ findings }) => findings.length > 0) ? ' No finding above would stop one.' : '';
+  const unread = all.some(({ unreadAlarms }) => unreadAlarms) ? ', based on what gdf could read' : '';
+  const rest = all.some(({ findings }) => findings.length > 0) ? ' None of the findings above would block it.' : '';
   const oldest = Math.min(...all.map(({ checkedAt = '' }) => Date.parse(checkedAt)));
   const asOf = timeText(oldest, Date.now());
   return [{ state: unread ? 'unconfirmed' : 'ready', text: `Ready for a failover, as of ${asOf}${unread}.${rest}` }];
 };
 
-/** What `Reconcile` in a Region last found. Never rejects. */
+/** Reads the latest findings of a Region's `Reconcile`. Never rejects. */
 export const readReadiness = async (session: Session, [datastore]: Named, region: Region): Promise<Readiness> =>
   readinessOf(session, { datastore, region, ...(await readPaged(session, region, datastore)) });
 
-/** The readiness of each Region. An outage suspends the checks, so their last result does not count then. Pure. */
+/**
+ * Returns the readiness of each Region. Checks are suspended during an outage, so their last result does not apply
+ * then. Pure.
+ */
 export const readinessOfStatus = (session: Pick<Session, 'place'>, status: Status): readonly Readiness[] =>
   status.regions.map((reading) => ({
     ...readinessOf(session, { ...reading, datastore: status.name }),
@@ -77,17 +80,17 @@ const asFinding = (obstacle: Obstacle): Readiness['findings'][number] => ({
   isBlocking: isBlocking(obstacle),
 });
 
-/** What only gdf could not read, such as the DNS record, is no outage. */
+/** A read that failed only for gdf, such as the DNS record, is not an outage. */
 export const isInOutage = (status: Status): boolean =>
   !canAllWrite(status) && (clientsOf(status).state !== 'unknown' || isDoubtedByRegions(status));
 
 const isDoubtedByRegions = (status: Status): boolean =>
   status.availability.state !== 'served' && nextStep(factsOfStatus(status)).code !== 'LookAgain';
 
-/** The lines of each Region say what these steps say. */
+/** The per-Region lines already cover these steps. */
 const saidAbove: readonly StepCode[] = ['Correct', 'WatchObstacle', 'AwaitReadiness', 'CheckReconcile'];
 
-/** What `gdf status` begins with, if it adds to the findings. */
+/** Returns the headline from `gdf status`, if it adds anything to the findings. */
 export const nowLines = (status: Status, hints: Hints): readonly Line[] => {
   const todo = todoOf(status, hints);
   if (todo === undefined) return [];
@@ -95,7 +98,7 @@ export const nowLines = (status: Status, hints: Hints): readonly Line[] => {
   return furtherStep(status, hints) ? [{ text: `${status.name}: ${todo}`, style: 'warn' }] : [];
 };
 
-/** The next step of `gdf status`, unless the findings say the same. Pure. */
+/** Returns the next step from `gdf status`, unless the findings already cover it. Pure. */
 export const furtherStep = (status: Status, hints: Hints): string | undefined =>
   saidAbove.includes(nextStep(factsOfStatus(status)).code) ? undefined : todoOf(status, hints);
 
@@ -106,9 +109,9 @@ const readinessOf = (
   const memory = valueIfAnswered(read);
   const failure =
     read.outcome === 'dark'
-      ? 'does not answer'
+      ? 'not responding'
       : read.outcome !== 'answered' && explain(read.detail, session.place(region));
-  // Without its checks and its passes, a Region does not take over, and its findings are out of date.
+  // If its health checks or Reconcile passes are not running, a Region cannot take over and its findings are stale.
   const unwatched = valueIfAnswered(alarms)?.find((alarm) => alarm === 'probe-ran' || alarm === 'reconcile-failing');
   return {
     datastore,
@@ -121,7 +124,7 @@ const readinessOf = (
   };
 };
 
-/** What people read about the next failover of a Region. Pure. */
+/** Formats a Region's readiness for the next failover. Pure. */
 export const readinessLines = (session: Pick<Session, 'config'>, readiness: Readiness): readonly Line[] =>
   rowLines(session.config, readinessRow(session, readiness));
 
@@ -131,22 +134,22 @@ export const readinessRow = (
 ): Row => {
   const where = `${datastore} in ${region}`;
   if (failure) return { where, state: 'unready', text: failure };
-  const unchecked = 'not checked yet. Reconcile checks within a minute once clients can write';
+  const unchecked = 'not checked yet. Reconcile runs a check within a minute after clients can write';
   if (!checkedAt) return { where, state: 'unconfirmed', text: unchecked };
-  const notes = unreadAlarms ? [`Whether its health checks run is not known: ${unreadAlarms}`] : [];
+  const notes = unreadAlarms ? [`Could not determine whether its health checks are running: ${unreadAlarms}`] : [];
   const shown = findings.map((each) => findingOf(each, print(config, describeFinding(each))));
   const all = unwatched ? [alarmFinding(unwatched, region), ...shown] : shown;
   const heading: Conclusion = isCheckOverdue(checkedAt, Date.now())
     ? {
         state: 'unconfirmed',
-        text: `not checked since ${timeText(checkedAt, Date.now())}. Reconcile skips these checks in an outage. Otherwise see its log`,
+        text: `not checked since ${timeText(checkedAt, Date.now())}. Reconcile skips these checks during an outage. If there is no outage, check its log`,
       }
     : checked(checkedAt, all.length === 0 && !unreadAlarms);
   return { where, ...heading, notes, findings: all };
 };
 
 const alarmFinding = (alarm: PagingAlarm, region: Region): Finding => ({
-  text: `Would stop a failover: ${pagingAlarms[alarm].means} (alarm ${alarm})`,
+  text: `Would block a failover: ${pagingAlarms[alarm].means} (alarm ${alarm})`,
   isBlocking: true,
   hints: alarm === 'probe-ran' ? [waitForFirstChecks(region)] : [],
   section: alarm,

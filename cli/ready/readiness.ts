@@ -6,11 +6,11 @@ import { onDenial } from '../../functions/shared/denial.ts';
 import { whereToRead } from '../audience.ts';
 import { type Line, timeText } from '../text.ts';
 
-/** The members that every entry of `gdf ready --output json` has, so that scripts can read all kinds alike. */
+/** The fields shared by every entry in `gdf ready --output json`, so that scripts can handle all kinds the same way. */
 export interface LastCheck<Found = Obstacle> {
   readonly datastore: string;
   readonly region: Region;
-  /** Absent if the Region has not checked yet, or if its journal could not be read. */
+  /** Absent if the Region has not run a check yet or its journal could not be read. */
   readonly checkedAt: string | undefined;
   readonly findings: readonly (Found & { readonly isBlocking: boolean })[];
   readonly failure?: string;
@@ -18,7 +18,7 @@ export interface LastCheck<Found = Obstacle> {
 
 const styles = { ready: 'good', unconfirmed: 'warn', unready: 'bad', seeBelow: 'dim' } as const;
 
-/** The heading of a row, or one of the last lines of `gdf ready`. */
+/** The heading of a row, or one of the summary lines of `gdf ready`. */
 export interface Conclusion {
   readonly state: keyof typeof styles;
   readonly text: string;
@@ -28,16 +28,16 @@ export interface Finding {
   readonly text: string;
   readonly isBlocking: boolean;
   readonly hints: readonly string[];
-  /** The heading of its section in the runbook. */
+  /** The heading of the finding's runbook section. */
   readonly section: string;
-  /** Set if the hints advise to delete a cluster that is in the way, perhaps after a look at what it holds. */
+  /** Set if the hints recommend deleting a blocking cluster, possibly after checking its contents. */
   readonly deletion?: { readonly command: string; readonly comparison: string | undefined } | undefined;
 }
 
-/** What people read about a datastore, a cache or its ECS services in one Region. */
+/** The displayed readiness of a datastore, a cache or its ECS services in one Region. */
 export interface Row extends Conclusion {
   readonly where: string;
-  /** The overview repeats the notes, but not the facts. */
+  /** The overview repeats the notes but not the facts. */
   readonly notes?: readonly string[];
   readonly facts?: readonly string[];
   readonly findings?: readonly Finding[];
@@ -59,13 +59,13 @@ export const rowLines = (
 
 export const conclusionLine = ({ state, text }: Conclusion): Line => ({ text, style: styles[state] });
 
-/** The heading of a row whose last check is recent. */
+/** Builds the heading of a row whose last check is recent. */
 export const checked = (instant: string, isClean: boolean): Conclusion => ({
   state: isClean ? 'ready' : 'seeBelow',
   text: `${isClean ? 'all checks passed' : 'checked'} at ${timeText(instant, Date.now())}`,
 });
 
-/** A problem that `Reconcile` or `Restart` found, under the text that describes it. Pure. */
+/** Builds a finding from a problem that `Reconcile` or `Restart` detected and its description. Pure. */
 export const findingOf = ({ reason, detail, isBlocking }: LastCheck['findings'][number], text: string): Finding => ({
   text,
   isBlocking,

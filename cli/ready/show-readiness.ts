@@ -25,8 +25,8 @@ import { isReady, nowLines, readinessLines, readinessOfStatus, readinessVerdict 
 import { conclusionLine, rowLines } from './readiness.ts';
 
 /**
- * Prints the obstacles to the next failover that `Reconcile` found in each Region. Returns the exit status: 1 if one of
- * them blocks a failover, if a Region has not checked lately, or in an outage.
+ * Prints the problems that `Reconcile` found in each Region that would affect the next failover. Returns the exit
+ * status, which is 1 if a problem blocks a failover, if a Region has not run a check recently, or during an outage.
  */
 export const showReadiness = async (connection: Connection, name: string | undefined): Promise<number> => {
   const session = await openSession(connection);
@@ -57,7 +57,7 @@ export const showReadiness = async (connection: Connection, name: string | undef
 };
 
 const uncountedOutage = warning(
-  'The exit status is 0, because a backed-up cache that is down can still be ready for a restore.',
+  'The exit status is 0 because a backed-up cache that is down can still be ready for a restore.',
 );
 
 const detailLines = (
@@ -78,7 +78,7 @@ const detailLines = (
 const onSettings = ({ name, datastore: { clusterMode }, regions }: Status): readonly string[] =>
   onWrongClusterMode({ path: `datastores.${name}`, clusterMode, regions });
 
-/** The other kinds of cache have only one mode. */
+/** The other cache types have only one mode. */
 const onCacheSettings = ({ name, cache: { kind, clusterMode }, follows, regions }: CacheReading): readonly string[] =>
   follows === undefined && kind === undefined
     ? onWrongClusterMode({ path: `backups.${name}`, clusterMode, regions })

@@ -13,18 +13,18 @@ import { type Connection, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { columns, type Line, type Piece } from '../text.ts';
 
-/** One way to people: a topic for the functions' pages, or CloudWatch's alarms to all topics. */
+/** The test result for one notification path: a topic for the functions' pages, or CloudWatch alarms to all topics. */
 export interface Tested {
   readonly region: Region;
-  /** `functions`: none of their topics was tried. */
+  /** `functions` means that none of the functions' topics was tried. */
   readonly way: Channel | 'functions' | 'alarms';
   readonly failure?: string | undefined;
   readonly subscriptions?: number | undefined;
 }
 
 /**
- * Has each Region send a test page and a test alarm. Returns the exit status: 1 if one of them was not sent, or if it
- * reaches nobody.
+ * Makes each Region send a test page and a test alarm. Returns the exit status, which is 1 if a message was not sent or
+ * has no recipients.
  */
 export const testPaging = async (connection: Connection, by: string | undefined): Promise<number> => {
   const session = await openSession(connection);
@@ -45,7 +45,10 @@ interface Sender {
   readonly by: string | undefined;
 }
 
-/** `Reconcile` sends it, because only a function's own role shows whether a policy or a key refuses its pages. */
+/**
+ * `Reconcile` sends the page, because only the function's own role can reveal whether a policy or KMS key blocks its
+ * pages.
+ */
 const sendPage = async (session: Session, { region, by }: Sender): Promise<readonly Tested[]> => {
   const command = new InvokeCommand({
     FunctionName: namesIn(session.config).reconcile,
@@ -56,16 +59,20 @@ const sendPage = async (session: Session, { region, by }: Sender): Promise<reado
     const answer = PagingTest.safeParse(parseJson(Payload?.transformToString())).data;
     if (answer) return answer.topics.map(({ channel, ...result }) => ({ region, way: channel, ...result }));
     return [
-      { region, way: 'functions', failure: 'Reconcile sent no test page. Deploy this version, or read its log.' },
+      {
+        region,
+        way: 'functions',
+        failure: 'Reconcile did not send a test page. Deploy this version, or check its log.',
+      },
     ];
   } catch (error) {
     return [{ region, way: 'functions', failure: explain(errorText(error), session.place(region)) }];
   }
 };
 
-/** CloudWatch ends the forced state at its next evaluation, and sends the `OK`. */
+/** CloudWatch resets the forced state at its next evaluation and sends the `OK` notification. */
 const raiseAlarm = async (session: Session, { region, by }: Sender): Promise<readonly Tested[]> => {
-  const StateReason = `TEST by ${by ?? 'somebody'} with gdf ready --page. Do nothing: this alarm ends by itself.`;
+  const StateReason = `TEST by ${by ?? 'an operator'} with gdf ready --page. No action is required. This alarm clears automatically.`;
   const command = new SetAlarmStateCommand({
     AlarmName: testAlarmOf(session.config),
     StateValue: 'ALARM',
@@ -79,46 +86,49 @@ const raiseAlarm = async (session: Session, { region, by }: Sender): Promise<rea
   }
 };
 
-/** The topic for text always exists. It may stay empty if people read another topic of its Region. */
+/** The plain text topic always exists. It does not need subscribers if another topic in its Region has some. */
 const isUnheard = ({ region, way, subscriptions }: Tested, all: readonly Tested[]): boolean =>
   subscriptions === 0 && (way !== 'plain' || !all.some((other) => other.region === region && other.subscriptions));
 
 const labels: Readonly<Record<Tested['way'], string>> = {
-  plain: 'page as text',
+  plain: 'plain text page',
   pager: 'page to the pager',
-  chat: 'page to the chat',
+  chat: 'page to chat',
   functions: 'pages',
   alarms: 'alarm',
 };
 
-/** What was sent, and what people must check themselves. Pure. */
+/** Describes what was sent and what the user must verify. Pure. */
 export const testedLines = (all: readonly Tested[], { config }: Pick<Session, 'config'>): readonly Line[] => [
   ...columns(all.map((each) => [each.region, labels[each.way], resultOf(each, all)])),
   '',
-  `gdf cannot see what arrives. Check that each subscriber has two messages from each Region: the page TEST, and the alarm ${testAlarmOf(config)}.`,
+  `gdf cannot verify delivery. Check that each subscriber received two messages from each Region: the TEST page and the ${testAlarmOf(config)} alarm.`,
   ...(all.some(({ way }) => way === 'pager') ? pagerLines(config) : []),
   { text: `If one is missing: ${whereToRead(config, 'Test the pages')}`, style: 'dim' },
   '',
   areAllSent(all)
-    ? { text: 'Every test message was sent.', style: 'good' }
-    : { text: 'A test message failed, or reaches nobody.', style: 'bad' },
+    ? { text: 'All test messages were sent.', style: 'good' }
+    : { text: 'A test message failed or has no recipients.', style: 'bad' },
 ];
 
 const pagerLines = ({ fewerWakes }: Session['config']): readonly string[] => [
   ...(fewerWakes
     ? [
-        'The pager must have a third from each Region: TEST-composite-alarm. If it drops that one, it would not wake you when health checks stop. Then turn fewerWakes off.',
+        'The pager must also receive TEST-composite-alarm from each Region. If it drops that message, it would not open an incident when health checks stop. In that case, turn off fewerWakes.',
       ]
     : []),
-  'In the pager, resolve TEST yourself. The alarm resolves itself.',
+  'Resolve the TEST incident in the pager manually. The alarm resolves automatically.',
 ];
 
 const resultOf = (tested: Tested, all: readonly Tested[]): Piece => {
   const { way, failure, subscriptions: count } = tested;
   if (failure !== undefined) return { text: `failed: ${failure}`, style: 'bad' };
-  if (way === 'alarms') return { text: 'raised', style: 'good' };
-  if (count === undefined) return { text: 'sent; subscriptions not read', style: 'warn' };
+  if (way === 'alarms') return { text: 'triggered', style: 'good' };
+  if (count === undefined) return { text: 'sent; could not read subscriptions', style: 'warn' };
   if (count === 0)
-    return { text: 'sent to nobody: no subscription is confirmed', style: isUnheard(tested, all) ? 'bad' : 'dim' };
+    return {
+      text: 'no recipients: there are no confirmed subscriptions',
+      style: isUnheard(tested, all) ? 'bad' : 'dim',
+    };
   return { text: `sent to ${counted(count, 'subscription')}`, style: 'good' };
 };

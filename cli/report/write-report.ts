@@ -22,7 +22,7 @@ interface Wanted extends Connection {
   readonly to?: string | undefined;
 }
 
-/** Writes the report of a run as one HTML file, or prints its data. Returns the exit status. */
+/** Writes a run's report to a single HTML file, or prints its data. Returns the exit status. */
 export const writeReport = async ({ run, to, ...connection }: Wanted, typed: string | undefined): Promise<number> => {
   const session = await openSession(connection);
   const { name: datastore, regions } = subjectNamed(session.config, typed);
@@ -30,12 +30,12 @@ export const writeReport = async ({ run, to, ...connection }: Wanted, typed: str
   const subject = { connect: connectInTime(session), deployment: session.config, datastore, regions, ecsServices };
   const wanted = { ...(run !== undefined && { run }), now: Date.now() };
   const { dns = 'none' } = session.config.datastores[datastore] ?? {};
-  // Route 53 fails with us-east-1, so its timeout must not follow that of the Region.
+  // Route 53 goes down with us-east-1, so start this read early to keep the two timeouts from adding up.
   const target = dns === 'none' ? undefined : readDnsTarget(session, dns);
   const source = await asked(session.place(regions.join(', ')), () =>
     readSource(subject, wanted).catch((cause: unknown) => {
       if (!(cause instanceof UnknownRun)) throw cause;
-      throw new UsageError(`${cause.message}. To see the names of the runs: ${gdf} history${session.flags}`, { cause });
+      throw new UsageError(`${cause.message}. To list the runs: ${gdf} history${session.flags}`, { cause });
     }),
   );
   const { html, json } = reportOf({
@@ -50,29 +50,36 @@ export const writeReport = async ({ run, to, ...connection }: Wanted, typed: str
   try {
     writeFileSync(file, html);
   } catch (cause) {
-    throw new UsageError(`${file} cannot be written (${Object(cause).code}): name another file with --to`, {
+    throw new UsageError(`${file} cannot be written (${Object(cause).code}): specify a different file with --to`, {
       cause,
     });
   }
   terminal.print(file);
   if (run === undefined && json.verdict.mark === 'quiet')
-    terminal.say('This is the newest run: none was found that changed something. A move without a run has no report.');
-  for (const missing of json.unread) terminal.say({ text: `Not in the report: ${missing}`, style: 'warn' });
+    terminal.say(
+      'This is the latest run, because no run that made a change was found. There is no report for a promotion that was made without a run.',
+    );
+  for (const missing of json.unread) terminal.say({ text: `Missing from the report: ${missing}`, style: 'warn' });
   return 0;
 };
 
-/** `Reconcile` repeats a change of the DNS record that the run could not make. Only the record shows whether it did. */
+/**
+ * `Reconcile` retries a DNS update that the run could not make. Only the DNS record itself shows whether it succeeded.
+ */
 const withDnsTarget = async (source: Source, target: ReturnType<typeof readDnsTarget> | undefined): Promise<Source> => {
   if (!target || !dnsFailureOf(knownOf(source.run))) return source;
   const read = await target;
   if (read.outcome === 'answered') return { ...source, dnsTarget: read.value };
   return {
     ...source,
-    unread: [...source.unread, `the DNS record: ${read.outcome === 'dark' ? 'no answer' : read.detail}`],
+    unread: [...source.unread, `the DNS record: ${read.outcome === 'dark' ? 'no response' : read.detail}`],
   };
 };
 
-/** The address of the sandbox, if `--sandbox` or `AWS_ENDPOINT_URL` led to one. Another endpoint may lead to AWS. */
+/**
+ * Returns the sandbox address if `--sandbox` or `AWS_ENDPOINT_URL` points to a sandbox. Any other custom endpoint could
+ * be real AWS.
+ */
 const sandboxBehind = async ({ sandbox, port }: Connection): Promise<string | undefined> => {
   if (sandbox) return sandboxAddress(port);
   const { AWS_ENDPOINT_URL: url = '' } = process.env;
@@ -81,7 +88,10 @@ const sandboxBehind = async ({ sandbox, port }: Connection): Promise<string | un
   return (await playedAt(origin).catch(() => undefined)) && origin;
 };
 
-/** Clients whose calls fail after `--timeout`. The SDK would try a lost Region three times for each part of a report. */
+/**
+ * Creates clients whose calls fail after `--timeout`. Otherwise, the SDK would try a failed Region three times for each
+ * part of a report.
+ */
 const connectInTime =
   ({ connect, inTime }: Session): Connect =>
   (Client, region) => {
@@ -91,7 +101,7 @@ const connectInTime =
       const sent = sendNow(command);
       const ended = attempt(() => Promise.allSettled([sent]));
       if ((await inTime(region, ended)).outcome === 'answered') return sent;
-      throw Object.assign(new Error(`${region} did not answer`), { name: 'TimeoutError' });
+      throw Object.assign(new Error(`${region} did not respond`), { name: 'TimeoutError' });
     };
     return Object.assign(client, { send });
   };

@@ -8,9 +8,9 @@ import type { Moving } from '../move/steps.ts';
 import type { RunOptions } from '../runs/rehearse-then-run.ts';
 import type { Request } from '../runs/run-workflow.ts';
 
-/** One `gdf restore` for several caches. */
+/** A single `gdf restore` command that acts on several caches. */
 export interface Batch extends RunOptions {
-  /** Empty with `all`. */
+  /** Empty if `all` is set. */
   readonly names: readonly string[];
   readonly all?: true | undefined;
   readonly fresh?: true | undefined;
@@ -21,37 +21,40 @@ export type Mode = 'restore' | 'keepClients' | 'existing' | 'test' | 'fresh';
 export const modeOf = ({ fresh, request }: Batch): Mode =>
   fresh ? 'fresh' : ((['test', 'existing', 'keepClients'] as const).find((flag) => request[flag]) ?? 'restore');
 
-/** A cache in the table: its plan, and later its result. */
+/** A cache's row in the table. It contains the plan at first and the result later. */
 export interface Row {
   readonly name: string;
-  /** `running`: an earlier run is followed. `unchanged`: it needs no run. `skipped`: it is left out for a problem. */
+  /**
+   * `running` means that gdf follows an earlier run, `unchanged` that no run is needed, and `skipped` that the cache
+   * was excluded because of a problem.
+   */
   readonly outcome: RestoreReport['outcome'] | 'moved' | 'running' | 'unchanged' | 'skipped';
-  /** False makes the exit status 1. */
+  /** If false, the exit status is 1. */
   readonly ok: boolean;
-  /** A few words for the last column. */
+  /** A short text for the last column. */
   readonly summary: string;
   readonly hasWarnings?: boolean | undefined;
-  /** The target cluster, and the time of the data that it gets. */
+  /** The target cluster and the snapshot time of its data. */
   readonly region?: Region | undefined;
   readonly id?: string | undefined;
   readonly dataFrom?: string | undefined;
-  /** The cluster that clients used at first. */
+  /** The cluster that clients were originally using. */
   readonly sourceId?: string | undefined;
-  /** When an earlier restore moved the clients. */
+  /** The time at which an earlier restore moved the clients. */
   readonly movedAt?: string;
   readonly page?: Page | undefined;
   readonly notes?: readonly Advice[] | undefined;
   readonly offers?: readonly Offer[] | undefined;
-  /** The target cluster gets its clients only with `--existing`. */
+  /** Clients will move to the target cluster only after a run with `--existing`. */
   readonly awaitsClients?: boolean;
-  /** It was created without data. */
+  /** The target cluster was created without data. */
   readonly isEmpty?: boolean | undefined;
   readonly runs?: Moving['runs'];
-  /** Carries out the plan. Throws `UsageError`. */
+  /** Executes the plan. Throws `UsageError`. */
   readonly run?: (progress: Progress) => Promise<Row>;
 }
 
-/** How far a cache is. That decides what people must do after Ctrl-C. */
+/** A cache's progress, which determines what the user must do after Ctrl-C. */
 export type Phase = 'waiting' | 'starting' | 'backingUp' | 'restoring' | 'movingClients' | 'ended';
 
 export interface Progress {
@@ -59,7 +62,7 @@ export interface Progress {
   readonly say: (text: string) => void;
 }
 
-/** Step Functions allows 20 reads of a history per second. */
+/** Step Functions allows 20 history reads per second. */
 export const pollMs = 2000;
 
 export const skipped = (name: string, why: string, more: Partial<Row> = {}): Row => ({
@@ -70,11 +73,11 @@ export const skipped = (name: string, why: string, more: Partial<Row> = {}): Row
   summary: `skipped: ${why}`,
 });
 
-/** `gdf restore` for these caches, or for all if there are no names. */
+/** Builds a `gdf restore` command for these caches, or for all caches if `names` is empty. */
 export const restoreCommand = (names: readonly string[], options: Request): Advice =>
   gdf(['restore', ...names, ...optionsOf({ all: names.length === 0, ...options })].join(' '));
 
-/** The command of a batch, without `--dry-run` and `--yes`. */
+/** Rebuilds a batch's command without `--dry-run` and `--yes`. */
 export const sameCommand = ({ names, fresh, region, request: { requestedBy: by, ...request } }: Batch): Advice =>
   restoreCommand(names, { fresh, ...request, region, by });
 

@@ -15,8 +15,8 @@ import type { Session } from '../session.ts';
 import type { Row } from './batch.ts';
 
 /**
- * Adds what its run has reported, such as missing keys, to each cache that is restored already. After Ctrl-C, nobody
- * has seen that in a terminal. Never rejects.
+ * Adds the notes from the earlier run, such as missing keys, to each cache that has already been restored. If that run
+ * finished after Ctrl-C, the user has not seen them. Never rejects.
  */
 export const withEarlierReports = async (session: Session, rows: readonly Row[]): Promise<readonly Row[]> => {
   const moves = rows.flatMap(({ region, movedAt }) => (region && movedAt ? { region, at: Date.parse(movedAt) } : []));
@@ -37,7 +37,7 @@ export const withEarlierReports = async (session: Session, rows: readonly Row[])
   });
 };
 
-/** The reports of the runs that have ended since a time, newest first. */
+/** Reads the reports of the runs that finished since the given time, most recent first. */
 const readReports = async (
   session: Session,
   { region, since }: { readonly region: Region; readonly since: number },

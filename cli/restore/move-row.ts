@@ -16,7 +16,7 @@ import { quietly } from '../runs/run-workflow.ts';
 import type { Session } from '../session.ts';
 import { type Batch, type Progress, pollMs, type Row, skipped } from './batch.ts';
 
-/** Plans the move of one cache with `--fresh`, by a dry run. Changes nothing. Throws `UsageError`. */
+/** Plans a `--fresh` move of one cache with a dry run. Does not change anything. Throws `UsageError`. */
 export const planMove = async (session: Session, { region, request }: Batch, reading: CacheReading): Promise<Row> => {
   const { name, cache } = reading;
   const clusters = clustersOfMove(reading, askedRegion(session, { name, cache, region }));
@@ -35,7 +35,10 @@ const silent: Reporter = {
   following: (workflow) => quietly(workflow, pollMs),
 };
 
-/** Only people know whether their writers have stayed stopped since the backup. So gdf finishes no earlier move. */
+/**
+ * gdf never completes an earlier move on its own, because only the user knows whether the writers have been stopped
+ * since the backup.
+ */
 const unfinished = (move: Moving): Row | undefined => {
   const { name, reading, from, to } = move;
   const { good } = reading;
@@ -48,8 +51,8 @@ const unfinished = (move: Moving): Row | undefined => {
   const state = valueIfAnswered(target.found)?.status === 'creating' ? 'is being restored with' : 'has';
   const ending = withPathWarning(move, {
     outcome: 'held',
-    summary: `${target.id} ${state} the data of ${dateOf(good.dataFrom)}. The clients have not moved.`,
-    offers: [['If your writers have run since the backup, to start again', commandsOf(move).again]],
+    summary: `${target.id} ${state} data as of ${dateOf(good.dataFrom)}. The clients have not moved.`,
+    offers: [['If your writers have run since the backup, start again', commandsOf(move).again]],
   });
   return skipped(name, 'unfinished move', {
     region: to.region,

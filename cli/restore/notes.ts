@@ -10,11 +10,16 @@ import type { Session } from '../session.ts';
 import { indented, type Line } from '../text.ts';
 import { type Batch, namesOf, type Row, restoreCommand } from './batch.ts';
 
-/** What follows the table: all that the single command would say, but each thing once. All of this file is pure. */
+/**
+ * The notes below the table. They include everything that the single-cache command would print, but without duplicates.
+ * Every function in this file is pure.
+ */
 
 export type Audience = Reader & Pick<Session, 'config'>;
 
-/** Each note once, under the names of the caches that it concerns. Those of caches with a problem come last. */
+/**
+ * Prints each note once, under the names of the caches that it applies to. Notes for caches with a problem come last.
+ */
 export const noteLines = (session: Audience, rows: readonly Row[]): readonly Line[] =>
   [rows.filter(({ ok }) => ok), rows.filter(({ ok }) => !ok)].flatMap((part) => {
     const notes = part.flatMap((row) =>
@@ -36,13 +41,13 @@ export const noteLines = (session: Audience, rows: readonly Row[]): readonly Lin
     ]);
   });
 
-/** The notes of one cache, without those that only repeat its row. */
+/** Returns a cache's notes, except those that only repeat its row. */
 export const notesOf = (
   session: Audience,
   { page, notes = [], outcome, ok, awaitsClients }: Row,
 ): readonly Advice[] => {
   const { line, denial = [], todo, facts = [], details = [] } = page ? composePage(page, session.config) : {};
-  // The batch has its own next step for these, unless clients are down meanwhile.
+  // For these outcomes, the batch prints its own next step, unless clients are down in the meantime.
   const isCovered =
     outcome === 'planned' || (awaitsClients && !page?.wakes) || (outcome === 'passed' && page?.todo === undefined);
   return [line, ...denial, isCovered ? undefined : todo, ...facts, ...details, ...notes]
@@ -52,8 +57,8 @@ export const notesOf = (
 };
 
 /**
- * A report has its notes only as text, in the words of the Region's release. So the routine ones are listed, and any
- * other is shown: new words can add a line, but never hide a warning.
+ * A report's notes are plain text, worded by the release that runs in the Region. The routine notes are therefore
+ * listed here and all others are shown, so a change in wording can add a line but never hide a warning.
  */
 const routine: readonly RegExp[] = [
   /^The backup \S+ has the data of [^.]+\.$/,
@@ -71,15 +76,24 @@ const routine: readonly RegExp[] = [
   /^R[TP]O: /,
 ];
 
-/** These name other services or clusters for each cache. One paragraph for each would push the table off the screen. */
+/**
+ * These notes mention different services or clusters for each cache. One paragraph per cache would push the table off
+ * the screen.
+ */
 const perCacheNotes: readonly (readonly [start: string, general: Advice])[] = [
-  ['These ECS services get a new host', 'Their ECS services get a new host only with a restart, which takes minutes.'],
-  ['The older cluster ', 'Their older clusters stay as they are, and the move takes no keys from those.'],
-  ['What clients wrote to ', 'What clients wrote to the old clusters after the backups has not moved.'],
-  ['Listed ECS services: ', advice`To see whether their ECS services follow: ${gdf('status')}`],
+  [
+    'These ECS services get a new host',
+    'Their ECS services must be restarted to pick up the new endpoint, which takes several minutes.',
+  ],
+  ['The older cluster ', 'Their older clusters are left unchanged, and those keys are not included in the move.'],
+  ['Data written to ', 'Data written to the old clusters after the backups was not moved.'],
+  [
+    'Listed ECS services: ',
+    advice`To check whether their ECS services have picked up the new endpoint: ${gdf('status')}`,
+  ],
 ];
 
-/** A note in words that fit other caches too. A command needs its names. */
+/** Rewords a note so that it can apply to other caches too. Notes that contain a command keep their names. */
 const inGeneral = (session: Audience, { name, id, sourceId, outcome, ok }: Row, note: Advice): string => {
   const text = typedIn(session, note);
   const [, forAll] = perCacheNotes.find(([start]) => text.startsWith(start)) ?? [];
@@ -97,7 +111,7 @@ const inGeneral = (session: Audience, { name, id, sourceId, outcome, ok }: Row, 
   });
 };
 
-/** The commands that the pages and the moves of the caches offer. */
+/** Collects the commands suggested by the caches' pages and moves. */
 export const offersOf = (session: Audience, rows: readonly Row[]): readonly Offer[] =>
   rows.flatMap((row) => {
     const { requests = [], commands = [] } = row.page ? composePage(row.page, session.config) : {};
@@ -108,7 +122,7 @@ export const offersOf = (session: Audience, rows: readonly Row[]): readonly Offe
     ].map(([why, command]): Offer => [inGeneral(session, row, why), command]);
   });
 
-/** Behind a network partition, each page offers `--keep-clients`. One command does that for all. */
+/** During a network partition, every page suggests `--keep-clients`. This merges those suggestions into one command. */
 const sharedCommand = (request: PageRequest, rows: readonly Row[]): Advice => {
   const { region } = request;
   const isShared = ({ input, purpose, ...each }: PageRequest): boolean =>
@@ -117,18 +131,19 @@ const sharedCommand = (request: PageRequest, rows: readonly Row[]): Advice => {
   return isShared(request) ? restoreCommand(namesOf(those), { region, keepClients: true }) : commandOf(request);
 };
 
-/** The commands that move the clients to clusters that were created without them. */
+/** Suggests the commands that move clients to clusters that were created without a cutover. */
 export const cutoverOffers = ({ all, fresh }: Batch, rows: readonly Row[]): readonly Offer[] => {
   const why = fresh
-    ? 'If your writers have stayed stopped, to move the clients once the restores have ended'
-    : 'To move the clients, if they can do without what they wrote since the backups';
+    ? 'If your writers have remained stopped, move the clients after the restores finish'
+    : 'To move the clients, if losing the writes since the backups is acceptable';
   const groups = Map.groupBy(rows, ({ region, isEmpty = false }) => `${region} ${isEmpty}`);
   return [...groups.values()].map((those) => {
     const { region, isEmpty } = { ...those[0] };
-    // `--all` leaves out a cache that has recovered meanwhile. But `--accept` is only for the empty clusters.
+    // `--all` skips a cache that has recovered in the meantime. However, `--accept` must apply only to the empty
+    // clusters.
     const isAll = all && !fresh && !isEmpty && groups.size === 1;
     return [
-      isEmpty ? 'To move the clients to the empty clusters, if they can do without all their keys' : why,
+      isEmpty ? 'To move the clients to the empty clusters, if losing all keys is acceptable' : why,
       restoreCommand(isAll ? [] : namesOf(those), { existing: true, accept: isEmpty, region }),
     ];
   });

@@ -16,10 +16,12 @@ import { type Candidate, select } from './select.ts';
 
 export type NamedCache = readonly [name: string, cache: BackedUpCache];
 
-/** A dry run in a Region that stops answering must not hold up the other caches. */
+/** A dry run in a Region that stops responding must not delay the other caches. */
 const maxDryRunMs = 3 * minuteMs;
 
-/** A row for each cache that the batch concerns. Changes nothing. A problem of one cache goes into its row. */
+/**
+ * Builds a row for each cache in the batch. Does not change anything. A problem with one cache is reported in its row.
+ */
 export const planBatch = async (
   session: Session,
   batch: Batch,
@@ -29,7 +31,8 @@ export const planBatch = async (
     const selection = select(batch, candidate);
     return selection === 'omit' ? [] : { candidate, selection };
   });
-  if (items.some(({ selection }) => selection === 'dryRun')) terminal.say('Dry runs, which change nothing:');
+  if (items.some(({ selection }) => selection === 'dryRun'))
+    terminal.say('Performing dry runs, which do not change anything:');
   const rows = await paced(session, { items, ms: 200 }, async ({ candidate, selection }) => {
     if (selection === 'dryRun') return dryRun(session, batch, candidate);
     return 'follow' in selection ? planToFollow(session, selection.follow) : selection;
@@ -44,7 +47,7 @@ const readCandidates = async (session: Session, caches: readonly NamedCache[]): 
   const all = await paced(session, { items: caches, ms: 100 }, (named) => readCache(session, named, restores));
   terminal.say(...refusalsIn(session, all));
   for (const region of new Set(all.flatMap(({ regions }) => unreadAmong(regions))))
-    terminal.say({ text: `Not everything in ${region} could be read.`, style: 'warn' });
+    terminal.say({ text: `Some data in ${region} could not be read.`, style: 'warn' });
   return Promise.all(
     all.map(async (reading) => {
       const regions = Object.keys(reading.cache.replicationGroups);
@@ -58,7 +61,7 @@ const dryRun = async (session: Session, batch: Batch, candidate: Candidate): Pro
   try {
     return await Promise.race([
       batch.fresh ? planMove(session, batch, candidate.reading) : planRestore(session, batch, candidate),
-      pause(session, maxDryRunMs).then(() => skipped(name, `the dry run took over ${durationOf(maxDryRunMs)}`)),
+      pause(session, maxDryRunMs).then(() => skipped(name, `the dry run took more than ${durationOf(maxDryRunMs)}`)),
     ]);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;

@@ -16,8 +16,8 @@ import { runBatch } from './run-batch.ts';
 import { toSeeStatus } from './select.ts';
 
 /**
- * Restores, moves or tests several caches by ordinary runs, after one table of dry runs and one confirmation. Nothing is
- * stored: a repeated command finds the runs of an earlier one. Returns the exit status.
+ * Restores, moves or tests several caches with regular runs, after showing the dry runs and prompting once. No state is
+ * stored, and a repeated command finds the runs that an earlier one started. Returns the exit status.
  */
 export const restoreBatch = async (batch: Batch): Promise<number> => {
   checkBatch(batch);
@@ -47,7 +47,10 @@ export const restoreBatch = async (batch: Batch): Promise<number> => {
   return conclude(results, verdictOfResults(batch, results));
 };
 
-/** A cache was skipped before the runs, which may take hours. By now, clients may use a cluster that was in the way. */
+/**
+ * Drops the advice for a cache that was skipped before the runs, which can take hours. By now, clients may be using the
+ * cluster that was blocking it.
+ */
 const withoutOldAdvice = (row: Row): Row =>
   row.outcome === 'skipped' && !row.awaitsClients
     ? { ...row, page: undefined, notes: [], offers: [toSeeStatus(row)] }
@@ -55,16 +58,17 @@ const withoutOldAdvice = (row: Row): Row =>
 
 const checkBatch = (batch: Batch): void => {
   const { all, names, fresh, region, request } = batch;
-  if (all && names.length > 0) throw new UsageError('give either --all or the names of caches');
+  if (all && names.length > 0) throw new UsageError('specify either --all or cache names');
   const single = ['backup', 'clusterId', 'nodeType'].find((member) => request[member] !== undefined);
-  if (single) throw new UsageError(`${flagOf(single)} is for one cache: name only that cache, or leave the option out`);
-  // Otherwise each repetition would move every cache to its other cluster.
+  if (single)
+    throw new UsageError(`${flagOf(single)} applies to a single cache: specify only that cache, or omit the option`);
+  // Without a Region, repeating the command would move every cache to its other cluster.
   if (fresh && region === undefined)
-    throw new UsageError('--fresh moves several caches to one Region: name it with --region');
+    throw new UsageError('--fresh moves several caches to one Region: specify it with --region');
   checkOptions(batch);
 };
 
-/** Throws `UsageError` for a mistake in the command, which would concern every cache. */
+/** Throws `UsageError` for an error in the command itself, which would affect every cache. */
 const cachesOf = (config: Config, { all, names, region, request }: Batch): readonly NamedCache[] => {
   const [first, ...others] = new Set(all ? Object.keys(config.backups ?? {}) : names);
   const caches = [first, ...others].map((name) => theCache(config, name));

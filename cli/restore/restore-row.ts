@@ -24,7 +24,7 @@ import { timeText } from '../text.ts';
 import { type Batch, modeOf, type Progress, pollMs, type Row, skipped } from './batch.ts';
 import { alreadyRestored, type Candidate, unchanged } from './select.ts';
 
-/** Plans the run of `restore` for one cache, by a dry run. Changes nothing. Throws `UsageError`. */
+/** Plans the `restore` run for one cache with a dry run. Does not change anything. Throws `UsageError`. */
 export const planRestore = async (session: Session, batch: Batch, candidate: Candidate): Promise<Row> => {
   const { reading } = candidate;
   const { name } = reading;
@@ -47,7 +47,7 @@ export const planRestore = async (session: Session, batch: Batch, candidate: Can
   if (why !== undefined) return skipped(name, why, row);
   return {
     ...row,
-    // The batch starts the run that the page would offer.
+    // The batch itself starts the run that the page would suggest.
     page: { ...page, requests: [], commands: [] },
     outcome: 'planned',
     ok: true,
@@ -67,11 +67,11 @@ const hasMostlyExpired = ({ regions, now }: CacheReading, report: RestoreReport)
   return bound !== undefined && isMostlyExpired(bound);
 };
 
-/** Whether the batch is only for caches that have lost their data. */
+/** Whether the batch applies only to caches that have lost their data. */
 const isRecovery = (batch: Batch): boolean =>
   modeOf(batch) === 'restore' || (batch.all === true && !batch.request.test);
 
-/** The journal shows an outage for up to a minute after its end. The test write of the dry run is newer. */
+/** The journal can show an outage for up to a minute after it ends. The dry run's test write is more recent. */
 const withoutRun = (batch: Batch, candidate: Candidate, report: RestoreReport): Row | undefined => {
   const { servedBy, region, obstacles, needsAccept } = report;
   if (servedBy === undefined) return undefined;
@@ -86,10 +86,10 @@ const withoutRun = (batch: Batch, candidate: Candidate, report: RestoreReport): 
 const whyToSkip = (batch: Batch, { follows }: CacheReading, report: RestoreReport): string | undefined => {
   const { inUse, servedBy, obstacles } = report;
   if (isRecovery(batch) && (servedBy !== undefined || hasItsData(inUse?.condition)))
-    return inUse?.condition === 'refusing' ? 'it has its data' : 'it accepts writes';
+    return inUse?.condition === 'refusing' ? 'it still has its data' : 'it is accepting writes';
   if (obstacles.length > 0) return wouldOnlyFail(report) ? 'it would probably fail' : 'it cannot start';
   const result = { ...report, follows, error: undefined, isDown: false, refusal: undefined };
-  return modeOf(batch) === 'restore' && !wouldMove(result) ? 'it would move no clients' : undefined;
+  return modeOf(batch) === 'restore' && !wouldMove(result) ? 'it would not move any clients' : undefined;
 };
 
 const targetOf = ({ cache: name, region, replicationGroupId: id, dataFrom, inUse }: RestoreReport) => ({
@@ -111,7 +111,8 @@ const start = async (session: Session, { batch, reading, report }: Planned, prog
   const { region, backup, replicationGroupId: id } = report;
   const { test, existing } = batch.request;
   if (test) await awaitNewestBackup(session, { name, cache, region });
-  // The run takes the data that people have confirmed. But a test of a named backup would not count as the last test.
+  // The run uses the data that the user confirmed. Tests are the exception, because a test of a specific backup would
+  // not count as the latest test.
   const confirmed = existing ? { clusterId: idIfNeeded(withUsableSpares(reading), { region, id }) } : { backup };
   progress.enter('starting');
   const request = { cache: name, ...batch.request, ...(!test && confirmed) };
@@ -119,7 +120,7 @@ const start = async (session: Session, { batch, reading, report }: Planned, prog
   return follow(session, { cache: name, region, arn }, progress);
 };
 
-/** The plan for a cache whose restore is running. */
+/** Builds the plan for a cache whose restore is already running. */
 export const planToFollow = (session: Session, execution: RestoreExecution): Row => ({
   name: execution.cache,
   region: execution.region,
@@ -143,10 +144,10 @@ const follow = async (
   return { name, region, ...resultOf(ended), runs: { restore: ended.output } };
 };
 
-/** Has no elapsed time, so it changes only with the state. */
+/** Omits the elapsed time, so that the text changes only when the state does. */
 const stateOf = ({ kind, state, payload }: Step): string | undefined => {
   const { restore, cluster } = (kind === 'left' && knownParts(RestoreState.partial(), payload)) || {};
-  if (state === 'WarmUp' && restore?.warmUp) return 'your function fills the cache';
+  if (state === 'WarmUp' && restore?.warmUp) return 'your function is warming up the cache';
   if (state === 'CheckCluster') return cluster?.isOver || cluster?.availableAt ? cluster.detail : undefined;
   if (state !== 'CreateCluster' || !cluster) return undefined;
   const test = restore?.lastPass;

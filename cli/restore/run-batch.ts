@@ -14,7 +14,7 @@ import { noteLines, offerLines, offersOf } from './notes.ts';
 
 const betweenStartsMs = 1000;
 
-/** Carries out the plans side by side, and returns the results in the same order. No cache waits for another. */
+/** Executes the plans in parallel and returns the results in the same order. Caches do not wait for each other. */
 export const runBatch = async (session: Session, batch: Batch, plans: readonly Row[]): Promise<readonly Row[]> => {
   const starting = plans.filter(({ outcome }) => outcome === 'planned');
   const phases = new Map<Row, Phase>(starting.map((plan) => [plan, 'waiting']));
@@ -42,7 +42,7 @@ export const runBatch = async (session: Session, batch: Batch, plans: readonly R
     if ([...phases.values()].some((phase) => phase !== 'ended')) reportEarly(session, result, progress);
     return { ...result, runs: { ...plan.runs, ...result.runs } };
   };
-  // This comes before the listener of each single run, which knows nothing of the other caches.
+  // This listener runs before those of the individual runs, which are unaware of the other caches.
   const leave = (): void => {
     terminal.say('', ...interruptedLines(session, batch, phases));
     process.exit(130);
@@ -51,11 +51,11 @@ export const runBatch = async (session: Session, batch: Batch, plans: readonly R
   return Promise.all(plans.map(runOne)).finally(() => process.off('SIGINT', leave));
 };
 
-/** The other caches may take hours, and people can act on this one meanwhile. */
+/** Reports a result immediately, so that the user can act on it while the other caches finish, which can take hours. */
 const reportEarly = (session: Session, row: Row, progress: Progress): void => {
   if (!row.ok) terminal.say(...noteLines(session, [row]), ...offerLines(session, offersOf(session, [row])), '');
   else if (row.hasWarnings)
-    progress.say(`to see what is left to do: ${typedIn(session, gdfCommand('status', row.name))}`);
+    progress.say(`for the remaining steps, run: ${typedIn(session, gdfCommand('status', row.name))}`);
 };
 
 const failed = ({ name, region, id }: Row, error: unknown): Row => {
@@ -68,22 +68,22 @@ const phaseTexts: readonly (readonly [Phase, string])[] = [
   ['waiting', 'Not started'],
   ['starting', 'May have started'],
   ['backingUp', 'Stopped before the restore'],
-  ['restoring', 'The run continues without gdf'],
+  ['restoring', 'The run will continue without gdf'],
   ['movingClients', 'The clients may have moved'],
-  ['ended', 'Ended'],
+  ['ended', 'Finished'],
 ];
 
-/** Where Ctrl-C leaves each cache, and how to continue. Pure. */
+/** Describes the state of each cache after Ctrl-C and how to continue. Pure. */
 const interruptedLines = (session: Session, batch: Batch, phases: ReadonlyMap<Row, Phase>): readonly Line[] => {
   const namesIn = (wanted: Phase): readonly string[] =>
     [...phases].flatMap(([{ name }, phase]) => (phase === wanted ? name : []));
   const states = phaseTexts.flatMap(([phase, text]) =>
     namesIn(phase).length > 0 ? `${text}: ${namesIn(phase).join(', ')}.` : [],
   );
-  if (batch.fresh) states.push('Without gdf, no further clients move. Keep your writers stopped.');
-  if (!batch.request.test) return [...states, ...offerLines(session, [['To continue', sameCommand(batch)]])];
-  // The same command would repeat the tests that have ended, and AWS bills each.
+  if (batch.fresh) states.push('No more clients will be moved until you run gdf again. Keep your writers stopped.');
+  if (!batch.request.test) return [...states, ...offerLines(session, [['To resume', sameCommand(batch)]])];
+  // Repeating the same command would rerun the completed tests, and AWS charges for each one.
   const names = namesIn('waiting');
   const rest: readonly Offer[] = names.length > 0 ? [['To start the others', sameCommand({ ...batch, names })]] : [];
-  return [...states, ...offerLines(session, [...rest, ['To see how the tests end', gdf('history')]])];
+  return [...states, ...offerLines(session, [...rest, ['To see the test results', gdf('history')]])];
 };

@@ -17,17 +17,17 @@ import { isSilent } from '../status/read-region.ts';
 import { timeText } from '../text.ts';
 import { type Batch, modeOf, type Row, sameCommand, skipped } from './batch.ts';
 
-/** Which caches a batch works on. All of this file is pure. */
+/** Selects the caches that a batch acts on. Every function in this file is pure. */
 
 export interface Candidate {
   readonly reading: CacheReading;
-  /** Its restores that are running. */
+  /** The cache's running restores. */
   readonly runs: readonly RestoreExecution[];
-  /** The readings of all caches of the batch. */
+  /** The state of every cache in the batch. */
   readonly all: readonly CacheReading[];
 }
 
-/** `omit`: `--all` does not mean this cache. A row is final without a dry run. */
+/** `omit` means that `--all` does not include this cache. A row is a final result that does not need a dry run. */
 export type Selection = 'omit' | 'dryRun' | { readonly follow: RestoreExecution } | Row;
 
 export const select = (batch: Batch, candidate: Candidate): Selection => {
@@ -41,7 +41,8 @@ export const select = (batch: Batch, candidate: Candidate): Selection => {
 const selectForRestore = (batch: Batch, candidate: Candidate): Selection => {
   const { reading, runs } = candidate;
   const isServed = judgeCache(reading)?.condition === 'served';
-  // Behind a network partition, only the other Region notes an outage. Its page has sent people here.
+  // During a network partition, only the other Region records an outage. Its page is what prompted the user to run this
+  // command.
   if (batch.all && isServed && !isNotedAnywhere(reading)) return alreadyRestored(candidate) ?? 'omit';
   const { keepClients, empty } = batch.request;
   const follow = runs.find(({ asked }) => (keepClients || !asked.keepClients) && (asked.empty || !empty));
@@ -50,7 +51,8 @@ const selectForRestore = (batch: Batch, candidate: Candidate): Selection => {
   if (!outageOf(reading)) return isLost(reading) ? 'dryRun' : notKnown(batch, reading);
   const { step } = adviceOf(reading, '');
   const offers = [toSeeStatus(reading)];
-  // A rollback begins with a deletion, and the newest backup may have the damage that people want to undo.
+  // A rollback starts by deleting the cluster, and the latest backup may contain the damage that the user wants to
+  // undo.
   if (step === 'ChooseBackup') return skipped(reading.name, 'its cluster was deleted', { offers });
   return step === 'AwaitCluster' ? skipped(reading.name, 'its cluster is being created', { offers }) : 'dryRun';
 };
@@ -60,7 +62,10 @@ const isNotedAnywhere = ({ regions }: CacheReading): boolean =>
     .flatMap(({ notes }) => valueIfAnswered(notes)?.outage ?? [])
     .some(({ servedSince, replaced }) => servedSince === undefined && replaced === undefined);
 
-/** The note of a Region whose checks fail may be stale. But gdf gets no answer either, and the dry run checks again. */
+/**
+ * The outage record of a Region whose checks are failing may be stale. However, gdf cannot reach the cache's Region
+ * either, and the dry run checks again.
+ */
 const isLost = (reading: CacheReading): boolean =>
   isNotedAnywhere(reading) &&
   reading.regions.some((each) => each.region === clusterInUse(reading)?.region && isSilent(each));
@@ -71,19 +76,19 @@ const notKnown = (batch: Batch, reading: CacheReading): Row => {
   return skipped(name, 'state unknown', {
     notes: [
       unread
-        ? `${unread} could not be read, and gdf sees no noted outage. A lost Region is noted within a few minutes.`
+        ? `${unread} could not be read, and no outage has been recorded. A Region outage is recorded within a few minutes.`
         : clientsOfCache(reading).detail,
-      '--all restores only caches with a noted outage. If you know that a cache is down, name it.',
+      '--all restores only caches with a detected outage. If you know that a cache is down, specify it by name.',
     ],
     offers: [...(unread ? [['To try again', sameCommand(batch)] as const] : []), toSeeStatus(reading)],
   });
 };
 
-export const toSeeStatus = ({ name }: Pick<Row, 'name'>): Offer => ['To see what to do', gdfCommand('status', name)];
+export const toSeeStatus = ({ name }: Pick<Row, 'name'>): Offer => ['For next steps', gdfCommand('status', name)];
 
 /**
- * The row of a cache that accepts writes, if a restore has brought it back in this outage. The journal forgets an outage
- * ten minutes after its end, so the time of the move decides.
+ * Returns the row for a writable cache if a restore recovered it during this outage. The journal drops an outage ten
+ * minutes after it ends, so this relies on the cutover time instead.
  */
 export const alreadyRestored = ({ reading, all }: Candidate): Row | undefined => {
   const inUse = clusterInUse(reading);
@@ -98,13 +103,13 @@ export const alreadyRestored = ({ reading, all }: Candidate): Row | undefined =>
     reading,
     `restored${origin === emptyOrigin ? ' without data' : ''} at ${timeText(movedAt, now)}`,
   );
-  // The run may have ended after Ctrl-C, so nobody has read what follows its move.
+  // The run may have finished after Ctrl-C, so the user may not have seen the steps that follow the cutover.
   const { cache } = reading;
   const afterMove = [pathWarning(cache, { stage: 'past', to: inUse.region }), restartClients(cache), holdApplies];
   return { ...row, movedAt, notes: [...(row.notes ?? []), ...afterMove.filter((note) => note !== undefined)] };
 };
 
-/** A cache that needs no run. Some of its clients may still not reach it. */
+/** Builds the row for a cache that does not need a run. Some of its clients may still be unable to reach it. */
 export const unchanged = (reading: CacheReading, summary: string): Row => ({
   name: reading.name,
   ...clusterInUse(reading),
@@ -119,22 +124,27 @@ export const unchanged = (reading: CacheReading, summary: string): Row => ({
     }),
 });
 
-/** The target is a Region, so a repeated command moves no cache twice. */
+/** The target is a Region, so repeating the command never moves a cache twice. */
 const selectForMove = ({ all: isAll, region = '' }: Batch, { reading, all }: Candidate): Selection => {
   const { name, cache } = reading;
   if (isAll && !(region in cache.replicationGroups)) return 'omit';
   if (clusterInUse(reading)?.region === region) {
     const offers = [toSeeStatus(reading)];
-    if (outageOf(reading)) return skipped(name, 'it accepts no writes', { offers });
-    // The Region that was not read may have a newer parameter.
+    if (outageOf(reading)) return skipped(name, 'it is not accepting writes', { offers });
+    // The Region that could not be read may have a newer parameter.
     const unread = unreadIn(reading);
     return unread ? skipped(name, `${unread} could not be read`, { offers }) : unchanged(reading, 'already there');
   }
-  // Whoever brings caches home does not expect others to leave theirs.
+  // A user who is failing caches back does not expect other caches to leave their home Region.
   const isGoingHome = all.some((each) => each.follows === undefined && each.cache.home === region);
   if (!isAll || !isGoingHome || cache.home === region) return 'dryRun';
   return {
-    ...unchanged(reading, `stays: its home is ${cache.home}`),
-    offers: [['To move a cache away from its home, name it', gdfCommand('restore', name, { fresh: true, region })]],
+    ...unchanged(reading, `not moved: its home Region is ${cache.home}`),
+    offers: [
+      [
+        'To move a cache out of its home Region, specify it by name',
+        gdfCommand('restore', name, { fresh: true, region }),
+      ],
+    ],
   };
 };

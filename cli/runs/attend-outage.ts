@@ -20,8 +20,9 @@ import { confirm } from './dialogue.ts';
 import type { Step } from './follow-run.ts';
 
 /**
- * The deployed `outageLimit`, or that of the file if the Region does not answer. Throws `UsageError` without one. A
- * Region of an earlier release would refuse the request, and that pages people.
+ * Returns the deployed `outageLimit`, or the value in the local file if the Region does not respond. Throws
+ * `UsageError` if there is none, because a Region on an earlier release would reject the request, which pages the
+ * on-call engineer.
  */
 export const outageLimitOf = async (
   session: Session,
@@ -29,34 +30,37 @@ export const outageLimitOf = async (
 ): Promise<number> => {
   const inFile = datastore.gameDays?.outageLimit;
   if (inFile === undefined)
-    throw new UsageError(`${name} has no gameDays.outageLimit in your configuration file: add it, and deploy`);
+    throw new UsageError(`${name} does not have gameDays.outageLimit in your configuration file: add it and deploy`);
   const read = await askInTime(session, region, () => reconcileVariables(session, region));
   if (read.outcome !== 'answered') return inFile;
   const limit = DeployedSettings.safeParse(parseJson(read.value[settingsVariable])).data?.[name]?.[2];
   if (typeof limit === 'number') return limit;
-  throw new UsageError(`gameDays.outageLimit of ${name} is not deployed in ${region}: deploy it first`);
+  throw new UsageError(`gameDays.outageLimit for ${name} is not deployed in ${region}: deploy it first`);
 };
 
 interface Attendant {
   readonly by: string;
-  /** `ask`: the person at this terminal may approve. `give`: gdf approves in their name. `leave`: others answer. */
+  /**
+   * `ask` prompts the user at this terminal, `give` approves on the user's behalf, and `leave` leaves the request to
+   * others.
+   */
   readonly approval: 'ask' | 'give' | 'leave';
 }
 
 /**
- * Does the part of a person while gdf follows a game day with an outage: shows the request for approval, and
+ * Performs the operator's tasks while gdf follows a game day with an outage: it shows the approval request and
  * acknowledges the failover. Call `finish` when the game day has ended.
  */
 export const attendOutage = (session: Session, attendant: Attendant) => {
   const moot = new AbortController();
   let answering: Promise<void> | undefined;
   let isUnread = false;
-  /** The game day reports its outage every few seconds, and the next report reads again. */
+  /** The game day reports its outage every few seconds, so the next report triggers a retry. */
   const readAgain = (why: string | undefined): void => {
     answering = undefined;
     if (why === undefined || isUnread || moot.signal.aborted) return;
     isUnread = true;
-    terminal.say({ text: `The request for approval could not be read: ${why}. Trying again.`, style: 'warn' });
+    terminal.say({ text: `Could not read the approval request: ${why}. Retrying.`, style: 'warn' });
   };
   let acknowledging: Promise<void> | undefined;
   const onStep = ({ kind, state, payload }: Step): void => {
@@ -71,7 +75,7 @@ export const attendOutage = (session: Session, attendant: Attendant) => {
           question ? answer(session, { ...attendant, day, question }, moot.signal) : readAgain(why),
         (error: unknown) => readAgain(messageOf(error)),
       );
-    // The cooldown would keep automation from a real failover in the soak, and for an hour after it.
+    // The cooldown would prevent a real automatic failover during the soak period and for an hour afterwards.
     if (call && movedAway?.isMoved) acknowledging ??= acknowledge(session, { ...attendant, day, call });
   };
   const finish = async (): Promise<void> => {
@@ -81,7 +85,7 @@ export const attendOutage = (session: Session, attendant: Attendant) => {
   return { onStep, finish };
 };
 
-/** Never rejects: the game day goes on, and anybody else may answer. */
+/** Never rejects, because the game day continues and anyone else can respond. */
 const answer = async (
   session: Session,
   { by, approval, day, question }: Attendant & { day: GameDay; question: Question },
@@ -93,7 +97,7 @@ const answer = async (
     terminal.say('');
     showQuestion(session, question);
     if (approval === 'ask') await confirm(`You will approve as ${by}.`, name, moot);
-    // Nobody has agreed in advance to the failover of a real outage.
+    // Advance consent does not cover a failover for a real outage.
     else if (!isPausing(question.gameDayPause, Date.now())) return;
     await sendAnswer(session, question, { by, reason: `game day ${day.execution.name}` });
     terminal.say(`Approved as ${by}.`);
@@ -105,7 +109,10 @@ const answer = async (
   }
 };
 
-/** Names this promotion, and so never ends the cooldown of another one. After a failure, the verdict has the command. */
+/**
+ * The acknowledgement identifies this promotion, so it never ends the cooldown of another one. If it fails, the game
+ * day's result includes the command.
+ */
 const acknowledge = async (
   session: Session,
   { by, day, call }: Attendant & { day: GameDay; call: NonNullable<HeldOutage['call']> },
@@ -119,5 +126,5 @@ const acknowledge = async (
     );
   const written = await Promise.all([day.away, day.home].map(write));
   if (written.some(({ outcome }) => outcome === 'answered'))
-    terminal.say(`Acknowledged the failover as ${by}, so its cooldown is over.`);
+    terminal.say(`Acknowledged the failover as ${by}, which ended its cooldown.`);
 };

@@ -9,8 +9,8 @@ import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 
 /**
- * People make a backup to prove a cache, and test it at once. So the test waits until S3 has copied that backup. The
- * copy of an older one will not come soon, and the test then takes what is there.
+ * Users often take a backup and test it immediately, so the test waits until S3 has replicated that backup. An older
+ * backup is unlikely to be replicated soon, so in that case the test uses the backups that are available.
  */
 export const awaitNewestBackup = async (
   session: Session,
@@ -22,7 +22,7 @@ export const awaitNewestBackup = async (
     newestBackup(those.flatMap(({ found }) => valueIfAnswered(found) ?? []))?.manifest;
   const [newest, here] = [newestOf(stored), newestOf(stored.filter((each) => each.region === region))];
   if (!newest || newest.dataFrom === here?.dataFrom || Date.now() - Date.parse(newest.dataFrom) > hourMs) return;
-  terminal.say(`Waiting until S3 has copied ${newest.backup} to ${region}.`);
+  terminal.say(`Waiting for S3 to copy ${newest.backup} to ${region}.`);
   const cause = await waitForCopy(session, { name, to: { region }, reporter: terminal }, newest);
-  if (cause !== undefined) terminal.say({ text: `The test takes an older backup: ${cause}.`, style: 'warn' });
+  if (cause !== undefined) terminal.say({ text: `The test will use an older backup: ${cause}.`, style: 'warn' });
 };

@@ -34,8 +34,8 @@ export const backupWorkflow: Workflow = {
     if (!report) return undefined;
     const { outcome, region, reason } = report;
     if (outcome === 'failed') return `The backup in ${region} failed.`;
-    if (outcome === 'doubtful') return `The backup in ${region} is in doubt.`;
-    return outcome === 'complete' ? `${reason}.` : `No backup was made in ${region}: ${reason}.`;
+    if (outcome === 'doubtful') return `The backup in ${region} is suspect.`;
+    return outcome === 'complete' ? `${reason}.` : `No backup was created in ${region}: ${reason}.`;
   },
   pageOf: async (session, run) => {
     const report = knownParts(BackupReport, run.end.output);
@@ -56,15 +56,15 @@ export const backUpCache = async (
   const region = known(`Region of ${cache}`, chosen, Object.keys(replicationGroups));
   const request = { cache, accept: options.accept };
   if (maker !== undefined && maker !== region)
-    terminal.say({ text: `Only ${maker} makes the backups of ${cache} now.`, style: 'warn' });
+    terminal.say({ text: `Backups of ${cache} are currently taken only in ${maker}.`, style: 'warn' });
   if (options.dryRun) {
     if (session.output === 'json') terminal.printData({ region, request });
-    else terminal.print(`Would back up ${cache} in ${region}${options.accept ? ', and accept its size' : ''}.`);
+    else terminal.print(`Would back up ${cache} in ${region}${options.accept ? ' and accept its size' : ''}.`);
     return 0;
   }
   const ended = await runBackup(session, { workflow: backupWorkflow, region, request }, terminal.say);
   const report = knownParts(BackupReport, ended.output);
-  // Only a backup that went wrong has a page.
+  // Only a failed or suspect backup has a page.
   if (session.output === 'json' || !report || ['failed', 'doubtful'].includes(report.outcome))
     return conclude(session, ended);
   terminal.print(ended.verdict);
@@ -72,8 +72,9 @@ export const backUpCache = async (
 };
 
 /**
- * Makes a backup that is not older than this call. All runs that start in one minute share one backup, whose snapshot may
- * be older, or of a replica. Then a second run follows, in a later minute. Only times of AWS are compared.
+ * Creates a backup that is no older than this call. All runs that start in the same minute share one backup, whose
+ * snapshot may be older or taken from a replica. In that case, a second run starts in a later minute. Only timestamps
+ * from AWS are compared.
  */
 export const runBackup = async (
   session: Session,
@@ -86,19 +87,19 @@ export const runBackup = async (
   const { backup, manifest } = stateOf(first);
   const startedAt = Date.parse(backup?.execution.startedAt ?? report.closedAt);
   if (Date.parse(report.dataFrom) >= startedAt && !(run.workflow.isFresh && manifest?.fromReplica)) return first;
-  say(`Another run had begun ${report.backup}, so it may lack the last writes. A new backup follows.`);
+  say(`Another run had already started ${report.backup}, so it may be missing the last writes. Taking a new backup.`);
   const nextMinute = startedAt - (startedAt % minuteMs) + minuteMs;
   await pause(session, Math.max(0, nextMinute - Date.parse(report.closedAt)) + clockSkewMs);
   return runWorkflow(session, run);
 };
 
-/** The clocks of Lambda and of Step Functions differ by less than this. */
+/** The maximum clock skew between Lambda and Step Functions. */
 const clockSkewMs = 1000;
 
 export const stateOf = ({ state }: Ended): Partial<BackupState> =>
   knownParts(BackupState.pick({ backup: true, manifest: true }), state) ?? {};
 
-/** The Region that makes the backups. Those of a datastore's copy follow the parameters of that datastore. */
+/** Finds the Region that creates the backups. For a datastore's copy, this depends on the datastore's parameters. */
 const readMaker = async (
   session: Session,
   [name, cache]: readonly [string, BackedUpCache],

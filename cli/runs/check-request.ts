@@ -15,28 +15,30 @@ const requests: Readonly<Record<string, z.ZodType>> = {
 };
 
 /**
- * Throws `UsageError` if the workflow would refuse the request. A refused request is a failed execution, and the alarm on
- * those wakes people.
+ * Throws `UsageError` if the workflow would reject the request. A rejected request is a failed execution, and the alarm
+ * for failed executions pages the on-call engineer.
  */
 export const checkRequest = (machine: string, request: unknown): void => {
   const [issue] = requests[machine]?.safeParse(request).error?.issues ?? [];
   if (issue) throw new UsageError(`${flagOf(String(issue.path[0]))}: ${issue.message}`);
 };
 
-/** The option of gdf that sets a member of a request. */
+/** Returns the gdf option that sets a request field. */
 export const flagOf = (member: string): string =>
   member === 'requestedBy' ? '--by' : `--${member.replace(/[A-Z]/g, '-$&').toLowerCase()}`;
 
-/** Throws `UsageError` if an override names an unknown guard. */
+/** Throws `UsageError` if an override specifies an unknown guard. */
 export const checkGuards = (override: readonly string[] = []): void => {
   for (const guard of override) known('guard', guard, guards);
 };
 
-/** Throws `UsageError` if an override may lose data, and `by` names nobody. Only a real run needs the name. */
+/**
+ * Throws `UsageError` if an override may lose data and `by` does not identify a person. Dry runs do not need the name.
+ */
 export const checkRequester = (override: readonly string[] | undefined, by: string | undefined): void => {
   const losing = dataLosingGuards.find((guard) => override?.includes(guard));
   const person = principalOf(by);
   if (losing === undefined || !('problem' in person)) return;
-  const problem = by === undefined ? '--by is missing' : `--by needs your own name (${person.problem})`;
-  throw new UsageError(`${problem}: an override of ${losing} may lose data, so somebody else must approve it`);
+  const problem = by === undefined ? '--by is required' : `--by must be your own name (${person.problem})`;
+  throw new UsageError(`${problem}: overriding ${losing} may lose data, so someone else must approve it`);
 };

@@ -1,13 +1,13 @@
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 
-/** How a command for many datastores talks to the person who started it. */
+/** The interface through which a bulk command interacts with the user. */
 export interface Dialogue extends Pick<typeof terminal, 'say' | 'print' | 'printData'> {
-  /** Throws `UsageError` unless the person agrees to the change by typing the word. */
+  /** Throws `UsageError` unless the user confirms the change by typing the word. */
   readonly confirm: (change: string, word: string) => Promise<void>;
 }
 
-/** The dialogue on this terminal. With `yes`, nobody is asked. */
+/** Creates the prompts for this terminal. With `yes`, confirmations are skipped. */
 export const dialogueHere = ({ yes }: { readonly yes?: true }): Dialogue => ({
   ...terminal,
   confirm: async (change, word) => {
@@ -17,7 +17,7 @@ export const dialogueHere = ({ yes }: { readonly yes?: true }): Dialogue => ({
   },
 });
 
-/** Throws `UsageError` if nobody can type the confirmation. Call this before anything is started. */
+/** Throws `UsageError` if a confirmation is required but cannot be typed. Call this before starting anything. */
 export const checkAnswerable = (yes: true | undefined): void => {
   if (!yes && !process.stdin.isTTY)
     throw new UsageError(
@@ -25,7 +25,7 @@ export const checkAnswerable = (yes: true | undefined): void => {
     );
 };
 
-/** Asks people to type the name before a change. Throws `UsageError` if they type something else. */
+/** Prompts the user to type the name before a change. Throws `UsageError` if the input does not match. */
 export const confirm = async (change: string, name: string, moot?: AbortSignal): Promise<void> => {
   terminal.say({ text: change, style: 'strong' });
   const typed = await terminal.ask(`Type ${name} to continue: `, moot);

@@ -25,7 +25,7 @@ import type { Session } from '../session.ts';
 import { OutcomeUnknown } from '../usage-error.ts';
 import type { EndedRun } from './follow-run.ts';
 
-/** The page that people get about a run of the failover workflow, as data. */
+/** Builds the page for a run of the failover workflow. */
 export const failoverPage = async (session: Session, { arn, end, state }: EndedRun): Promise<Page> => {
   const now = new Date();
   const outcome = knownParts(Outcome, end.output);
@@ -45,10 +45,10 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
     const details = [...(page.details ?? []), ...(outcome.plan ?? []).flatMap(plannedLines)];
     return { ...page, facts, details, requests: [...(page.requests ?? []), ...overrideOfPlan(whole, outcome)] };
   }
-  // The advice for a failed run could harm if this one has moved the primary.
+  // The advice for a failed run could be harmful if this run has moved the primary.
   if (end.status === 'SUCCEEDED')
     throw new OutcomeUnknown(
-      `the run has ended, but this version of gdf cannot read its result: see ${gdf} history${session.flags}`,
+      `the run has finished, but this version of gdf cannot read its result: see ${gdf} history${session.flags}`,
     );
   const datastore = String(Object(Object(state).run ?? state).datastore);
   const [, settings] = theDatastore(session.config, datastore);
@@ -68,13 +68,16 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
   });
 };
 
-/** People confirm a failover after its dry run, so that must tell what they would lose and risk. */
+/** The user confirms a failover based on its dry run, so the dry run must show the expected loss and the risks. */
 const plannedLoss = ({ run, assessment }: RunState, { outcome }: Outcome): readonly Advice[] =>
   outcome === 'planned' && run.mode !== 'switchover' && assessment?.evidence.roles.here === 'SECONDARY'
     ? [...lossLines(assessment.evidence), ...riskLines(assessment.evidence)]
     : [];
 
-/** The page of a dry run offers no override. This adds the one that a real run would need, if a failover can help. */
+/**
+ * A dry run's page does not suggest an override. This adds the override that a real run would need, if a failover can
+ * help.
+ */
 const overrideOfPlan = ({ run, assessment }: RunState, { outcome, region }: Outcome): readonly PageRequest[] =>
   outcome === 'planned' &&
   run.mode !== 'switchover' &&
@@ -105,7 +108,10 @@ const intentOf = async (
   return incident.value.intent?.owner === ownerOf({ id: arn }) ? incident.value.intent : undefined;
 };
 
-/** A call of a dry run, with the old values after `-` and the new ones after `+`. Of JSON, only what changes. Pure. */
+/**
+ * Formats a call from a dry run as a diff, with old values after `-` and new values after `+`. For JSON, only the
+ * changed fields are shown. Pure.
+ */
 export const plannedLines = ({ call, before, after }: PlannedCall): readonly string[] => {
   const [old, next] = [membersIn(before), membersIn(after)];
   const heading = ['', `Would call ${call}`];
@@ -122,7 +128,7 @@ export const plannedLines = ({ call, before, after }: PlannedCall): readonly str
   return [...heading, ...(old ? [] : [`  - ${before}`]), ...changes, ...(next.remark ? [`  + ${next.remark}`] : [])];
 };
 
-/** The members of the JSON object that a text begins with, and the words after it. */
+/** Parses the JSON object at the start of a text, and returns its fields and the text after it. */
 const membersIn = (text: string) => {
   const [, json, remark = ''] = /^(\{.*\})(.*)$/.exec(text) ?? [];
   const value = parseJson(json);

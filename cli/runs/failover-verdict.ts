@@ -10,7 +10,7 @@ import { theDatastore } from '../datastores.ts';
 import type { EndedRun } from './follow-run.ts';
 import { leftToDo } from './run-workflow.ts';
 
-/** How a run of the failover workflow ended. Undefined if it failed. Pure. */
+/** Summarises the result of a failover workflow run. Undefined if the run failed. Pure. */
 export const verdictOf = (run: EndedRun, config: Config): string | undefined => {
   const result = knownParts(Outcome, run.end.output);
   const state = knownParts(RunState, run.state);
@@ -19,12 +19,12 @@ export const verdictOf = (run: EndedRun, config: Config): string | undefined => 
   if (outcome === 'held') return summaryOf(result, state);
   if (outcome === 'planned') return `${summaryOf(result, state)} Nothing changed.`;
   const since = state.run.mode === 'switchover' ? recoveryPoint : undefined;
-  const writes = since === undefined ? 'The newest writes' : `Writes to the old primary since ${timeOf(since)}`;
+  const writes = since === undefined ? 'Recent writes' : `Writes to the old primary since ${timeOf(since)}`;
   const done = {
-    lossless: `${region} is the primary of ${datastore}. No acknowledged write was lost.`,
+    lossless: `${region} is the primary of ${datastore}. No acknowledged writes were lost.`,
     lossy: `${region} is the primary of ${datastore}. ${writes} may be lost.`,
-    separated: `${region} has left the Global Datastore of ${datastore}, and takes writes alone.`,
-    adopted: `${region} was the primary of ${datastore} already, and its parameter points there.`,
+    separated: `${region} has left the Global Datastore of ${datastore} and accepts writes as a standalone cluster.`,
+    adopted: `${region} was already the primary of ${datastore}, and its parameter points to it.`,
   }[outcome];
   const dns = dnsClientsAfter(state, theDatastore(config, datastore)[1]);
   return outcome === 'separated' || degraded.length > 0 || areAnyStranded(dns) ? `${done} ${leftToDo}` : done;

@@ -8,7 +8,7 @@ import { terminal } from '../terminal.ts';
 import { OutcomeUnknown } from '../usage-error.ts';
 import { statesIn } from './start-run.ts';
 
-/** An execution entered or left a state. `payload` is the input or output of the state. */
+/** An execution entered or exited a state. `payload` is the state's input or output. */
 export interface Step {
   readonly kind: 'entered' | 'left';
   readonly state: string;
@@ -16,10 +16,10 @@ export interface Step {
   readonly payload: unknown;
 }
 
-/** Whether the state is one that waits for people. */
+/** Whether the state waits for approval. */
 export const asksPeople = (state: string): boolean => state === 'RequestApproval' || state === 'RequestSeparation';
 
-/** How an execution ended. */
+/** The result of an execution. */
 export interface End {
   readonly status: 'SUCCEEDED' | 'FAILED' | 'ABORTED' | 'TIMED_OUT';
   readonly output?: unknown;
@@ -27,7 +27,7 @@ export interface End {
   readonly cause?: string | undefined;
 }
 
-/** An execution that has ended, with the input of the workflow's last state. */
+/** A finished execution, with the input of the workflow's last state. */
 export interface EndedRun {
   readonly arn: string;
   readonly end: End;
@@ -36,7 +36,7 @@ export interface EndedRun {
 
 const usualPollMs = 700;
 
-/** Reports each step of an execution as it happens, and returns how the execution ended. Reads only. */
+/** Reports each step of an execution as it happens and returns the result. Read-only. */
 export const followRun = async (
   session: Session,
   { executionArn, pollMs = usualPollMs }: { readonly executionArn: string; readonly pollMs?: number | undefined },
@@ -61,8 +61,8 @@ export const followRun = async (
 };
 
 /**
- * Repeats a read that failed, because the run goes on in the meantime. Throws `OutcomeUnknown` if a repetition cannot
- * help, such as with expired credentials.
+ * Retries a failed read, because the run continues in the meantime. Throws `OutcomeUnknown` if a retry cannot help, for
+ * example if the credentials have expired.
  */
 const withRetries = async (
   session: Session,
@@ -76,14 +76,19 @@ const withRetries = async (
     } catch (error) {
       const text = errorText(error);
       if (concernsAllCalls(text) || (failureKindOf(error) === 'refused' && !isThrottled(error)))
-        throw new OutcomeUnknown(`the run goes on, and cannot be followed: ${explain(text, place)}`, { cause: error });
-      if (failures === 0) terminal.say(`${place.region} does not answer now. The run goes on there; trying again.`);
+        throw new OutcomeUnknown(`the run is continuing, but gdf cannot follow it: ${explain(text, place)}`, {
+          cause: error,
+        });
+      if (failures === 0)
+        terminal.say(`${place.region} is not responding. The run continues in that Region. Retrying.`);
       await pause(session, usualPollMs);
     }
   }
 };
 
-/** Reads the newest events first, and stops at known ones. So a long history is not read again each time. */
+/**
+ * Reads events in reverse order and stops at the first known one, so that a long history is not reread on every poll.
+ */
 const eventsAfter = async (
   client: SFNClient,
   { executionArn, last }: { readonly executionArn: string; readonly last: number },

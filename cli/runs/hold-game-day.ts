@@ -20,25 +20,27 @@ import type { EndedRun, Step } from './follow-run.ts';
 import { type RunOptions, rehearse, rehearseThenRun } from './rehearse-then-run.ts';
 import { failedPage, type Result, type Workflow } from './run-workflow.ts';
 
-/** Starts a game day in the Region that takes over. Returns the exit status. */
+/** Starts a game day in the Region that will take over. Returns the exit status. */
 export const holdGameDay = async (options: RunOptions, typed: string | undefined): Promise<number> => {
   if (!options.dryRun) checkAnswerable(options.yes);
   const session = await openSession(options);
   const [name, datastore] = theDatastore(session.config, typed);
   const region = awayOf(datastore);
   if (region === undefined)
-    throw new UsageError(`${name} has no gameDays in your configuration file: add them, and deploy`);
+    throw new UsageError(`${name} does not have gameDays in your configuration file: add the setting and deploy`);
   const limit = options.request.outage ? await outageLimitOf(session, { name, datastore, region }) : undefined;
   const plan = { workflow: gameDayWorkflow, region, request: { datastore: name, ...options.request } };
   if (options.dryRun) return rehearse(session, plan);
-  const restarts = hasServices(datastore) ? ' The listed ECS services cannot write until each restart has ended.' : '';
+  const restarts = hasServices(datastore)
+    ? ' The listed ECS services will be unable to write until each restart finishes.'
+    : '';
   if (limit === undefined) {
     const change = `The primary of ${name} will move to ${region} and back. Writes will pause twice.${restarts}`;
     return rehearseThenRun(session, { ...plan, name, change }, options.yes);
   }
   const by = String(options.request.requestedBy);
   const { onStep, finish } = attendOutage(session, { by, approval: options.yes ? 'leave' : 'ask' });
-  const change = `Clients of ${name} will have an outage, and will wait again when the primary moves home.${restarts}`;
+  const change = `Clients of ${name} will experience an outage, and writes will pause again during the failback.${restarts}`;
   const limits = { limit, freeze: datastore.policy.freeze };
   const warnings = async () =>
     pauseLines({ datastore: name, away: region }, limits).map((line) => typedIn(session, line));
@@ -66,7 +68,7 @@ const detailOf = ({ kind, state, payload }: Step, flags: string): string | undef
     case 'WatchSoak':
       return soak?.isOver
         ? `${soak.failed} of ${soak.writes} writes failed`
-        : `writes go to ${day?.away}${soak ? ` until ${timeText(soak.until, Date.now())}` : ''}`;
+        : `writing to ${day?.away}${soak ? ` until ${timeText(soak.until, Date.now())}` : ''}`;
     case 'MoveHome':
       return moveLine(movedHome, day?.home);
     default:
@@ -76,26 +78,27 @@ const detailOf = ({ kind, state, payload }: Step, flags: string): string | undef
 
 const outageStep = (move: Move, { day, flags }: { day: GameDayState['day']; flags: string }): string => {
   const { call, givenUp, askedAt, detectedAt, promotingSince } = move.held ?? {};
-  if (move.isOver) return move.isMoved ? moveLine(move, day.away) : `the outage is over: ${move.detail}`;
-  if (call) return call.publishedAt ? `${day.away} is published` : `the promotion of ${day.away} was called`;
-  if (promotingSince) return 'a promotion is under way';
-  if (givenUp) return `${givenUp.detail}; writes go on in about ${drainMs / 1000} s`;
+  if (move.isOver) return move.isMoved ? moveLine(move, day.away) : `the outage has ended: ${move.detail}`;
+  if (call)
+    return call.publishedAt ? `the ${day.away} endpoint is published` : `the promotion of ${day.away} was requested`;
+  if (promotingSince) return 'a promotion is in progress';
+  if (givenUp) return `${givenUp.detail}; writes will resume in about ${drainMs / 1000} s`;
   if (askedAt) return `waiting for approval: ${gdf} approve ${day.datastore}${flags}`;
-  if (detectedAt) return 'the checks have noticed the outage';
-  return move.held ? 'writes are paused in both Regions' : 'a page has announced the outage';
+  if (detectedAt) return 'the health checks have detected the outage';
+  return move.held ? 'writes are paused in both Regions' : 'the outage was announced in a page';
 };
 
-const moveLine = (move: Move | undefined, to = 'there'): string => {
+const moveLine = (move: Move | undefined, to = 'the other Region'): string => {
   if (!move?.isOver)
-    return `the primary moves to ${to}${move?.changing ? ' once the Global Datastore is available again' : ''}`;
+    return `moving the primary to ${to}${move?.changing ? ' when the Global Datastore is available again' : ''}`;
   if (!move.isMoved) return `the move to ${to} did not succeed: ${move.detail}`;
-  return `${to} is the primary; clients waited ${move.outageMs === undefined ? 'for an unknown time' : durationOf(move.outageMs)}`;
+  return `${to} is the primary; writes paused for ${move.outageMs === undefined ? 'an unknown time' : durationOf(move.outageMs)}`;
 };
 
 const rolloutLine = (rollout: Rollout | undefined): string | undefined =>
   rollout?.followedMs === undefined
     ? rollout?.detail
-    : `the ECS services follow after ${durationOf(rollout.followedMs)}`;
+    : `the ECS services picked up the new endpoint after ${durationOf(rollout.followedMs)}`;
 
 const results: Readonly<Record<GameDayReport['verdict'], Result>> = {
   passed: 'done',
@@ -111,8 +114,8 @@ const resultOf = ({ end }: EndedRun): Result => {
 
 const verdicts: Readonly<Record<GameDayReport['verdict'], string>> = {
   passed: 'The game day passed.',
-  planned: 'Dry run: the game day would begin now. Nothing changed.',
-  held: 'The game day cannot begin now. Nothing changed.',
+  planned: 'Dry run: the game day would start now. Nothing changed.',
+  held: 'The game day cannot start now. Nothing changed.',
   failed: 'The game day did not pass.',
 };
 
@@ -121,13 +124,13 @@ const verdictOf = ({ end }: EndedRun): string | undefined => {
   return report && verdicts[report.verdict];
 };
 
-/** Whoever stops a game day after its first move leaves the primary away from home. */
+/** Stopping a game day after its first switchover leaves the primary outside its home Region. */
 const leadingHome = (day: GameDayState['day']): Pick<Page, 'todo' | 'requests'> => ({
   todo: `Check where the primary is: it may be in ${day.away}. Nothing will move it back to ${day.home}.`,
   requests: [homeRequest(day)],
 });
 
-/** The workflow for game days, which are rehearsals in AWS. */
+/** The game day workflow, which rehearses a failover in AWS. */
 export const gameDayWorkflow: Workflow = {
   machine: names.gameDay,
   detailOf,

@@ -21,7 +21,7 @@ import { UsageError } from '../usage-error.ts';
 import { checkAnswerable, confirm } from './dialogue.ts';
 import type { RunOptions } from './rehearse-then-run.ts';
 
-/** Moves a cache and its clients to another cluster, by way of a new backup. Returns the exit status. */
+/** Moves a cache and its clients to another cluster by restoring a new backup. Returns the exit status. */
 export const moveCache = async (options: RunOptions, typed: string | undefined): Promise<number> => {
   checkAnswerable(options.yes ?? options.dryRun);
   const session = await openSession(options);
@@ -53,7 +53,7 @@ const onTerminal: Reporter = {
   following: (workflow) => workflow,
 };
 
-/** The Region that people have named, if any. Throws `UsageError` if the cache cannot move there. */
+/** Validates the Region that the user specified, if any. Throws `UsageError` if the cache cannot move there. */
 export const askedRegion = (
   { config, flags }: Session,
   { name, cache, region }: Pick<Move, 'name' | 'cache'> & Pick<RunOptions, 'region'>,
@@ -61,7 +61,7 @@ export const askedRegion = (
   const datastore = datastoreBehind(config, cache);
   if (datastore !== undefined)
     throw new UsageError(
-      `${name} is a copy of the datastore ${datastore}, and has no clients to move. To move those of ${datastore}, run: ${gdf} switchover ${datastore}${flags}`,
+      `${name} is a copy of the datastore ${datastore} and has no clients to move. To move the datastore's clients, run: ${gdf} switchover ${datastore}${flags}`,
     );
   if (region === undefined) return undefined;
   const to = known(`Region of ${name}`, region, Object.keys(cache.replicationGroups));
@@ -72,8 +72,8 @@ export const askedRegion = (
 };
 
 /**
- * With a spare, a cache stays in its Region by default. Otherwise it leaves home. Either way, a repeated command never
- * moves the clients to the Region that they have just left.
+ * By default, a cache with a spare stays in its Region, and any other cache moves out of its home Region. In both
+ * cases, repeating the command never moves the clients back to the Region that they just left.
  */
 export const clustersOfMove = (reading: CacheReading, asked: Region | undefined): Pick<Move, 'from' | 'to'> => {
   const [cache, inUse] = [withUsableSpares(reading), clusterInUse(reading)];
@@ -86,13 +86,13 @@ export const clustersOfMove = (reading: CacheReading, asked: Region | undefined)
 
 const rehearseThenMove = async (move: Moving, { dryRun, yes }: RunOptions): Promise<Ending> => {
   const { name, to } = move;
-  if (!dryRun) terminal.say('First a dry run, which changes nothing:');
+  if (!dryRun) terminal.say('Starting with a dry run, which does not change anything:');
   const plan = await rehearseMove(move);
   if (dryRun || plan.outcome !== 'planned') return plan;
   terminal.say(
     '',
     ...(plan.facts ?? []).map((fact) => shownIn(move.session, fact)),
-    'Keep gdf running until the end: it starts each step.',
+    'Keep gdf running until the move finishes, because gdf starts each step.',
   );
   if (!yes)
     await confirm(

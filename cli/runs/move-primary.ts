@@ -21,7 +21,10 @@ import type { Result, Workflow } from './run-workflow.ts';
 import { targetOf } from './target.ts';
 import { waitForChange } from './wait-for-change.ts';
 
-/** Starts a failover or switchover after a dry run, or makes only the dry run. Returns the exit status. */
+/**
+ * Performs a dry run and then, unless only a dry run was requested, starts a failover or switchover. Returns the exit
+ * status.
+ */
 export const movePrimary = async (
   options: RunOptions & { readonly allowStaleDns?: true | undefined; readonly wait?: true | undefined },
   typed: string | undefined,
@@ -34,7 +37,7 @@ export const movePrimary = async (
   const asked = { datastore: name, ...options.request };
   const allowed = options.allowStaleDns && (await allowingStaleDns(session, { region, request: asked }));
   const isSwitchover = options.request.mode === 'switchover';
-  // The dry run sees the primary from one Region, where a cut link looks like an outage.
+  // The dry run observes the primary from only one Region, where a network partition looks like an outage.
   const readClients = isSwitchover ? undefined : beginToReadClients(session, named);
   const warnings = async (): Promise<readonly Line[]> =>
     readClients
@@ -43,25 +46,28 @@ export const movePrimary = async (
   const plan = { workflow: failoverWorkflow, region, request: { ...asked, ...allowed }, warnings };
   if (options.dryRun) return rehearse(session, plan);
   const change = `${region} will become the primary of ${name}.`;
-  // The run of a failover waits by itself, for the policy's `grace`.
+  // A failover run waits on its own, for the policy's `grace` period.
   const waitOut = isSwitchover
     ? (output: unknown) => waitForChange(session, { ...options, ...plan }, output)
     : undefined;
   return rehearseThenRun(session, { ...plan, name, change, waitOut }, options.yes);
 };
 
-/** What gdf sees and the dry run may not. Throws `UsageError` if the run would publish a replaced primary unknowingly. */
+/**
+ * Returns warnings about conditions that gdf can see but the dry run may not. Throws `UsageError` if the run would
+ * unknowingly publish a replaced primary.
+ */
 const warningsOf = (
   { reports, clients }: Reading,
   { name, region, request }: Pick<Plan, 'name' | 'region' | 'request'>,
 ): readonly Line[] => {
   const successor = successorAmong(reports, { target: region, now: Date.now() });
   if (successor === undefined) return servedLines({ datastore: name, target: region }, clients);
-  const fact = `${successor} has taken over from ${region}, and what clients write to ${region} does not reach it`;
+  const fact = `${successor} has taken over from ${region}, and writes to ${region} are not replicated to it`;
   if ([request.override].flat().includes('RolesUnclear'))
-    return [{ text: `${fact}. Go on only if ${successor} is lost for good.`, style: 'warn' }];
+    return [{ text: `${fact}. Continue only if ${successor} is permanently lost.`, style: 'warn' }];
   throw new UsageError(
-    `${fact}: switch back once the Regions reach each other, or add --override RolesUnclear if ${successor} is lost for good`,
+    `${fact}: switch back after the Regions can reach each other, or add --override RolesUnclear if ${successor} is permanently lost`,
   );
 };
 
@@ -77,7 +83,7 @@ const detailOf = ({ kind, state, payload }: Step, flags: string): string | undef
   if (failure) return `${failure.Error}: ${errorMessage(failure)}`;
   switch (state) {
     case 'OpenIncident':
-      return run?.claim === 'refused' ? `another run is at work: ${run.claimedBy}` : 'the request is accepted';
+      return run?.claim === 'refused' ? `another run is in progress: ${run.claimedBy}` : 'the request was accepted';
     case 'AssessHealth':
       return assessment && `${assessment.decision.action}: ${assessment.decision.reason}`;
     case 'PromoteRegion':
@@ -86,7 +92,7 @@ const detailOf = ({ kind, state, payload }: Step, flags: string): string | undef
     case 'CheckPromotion':
       return check?.detail;
     case 'CheckRoles':
-      return check?.awaitsRoles && 'waiting for ElastiCache to show the new roles';
+      return check?.awaitsRoles && 'waiting for ElastiCache to report the new roles';
     case 'PublishParameters':
       return 'the parameter points to the new primary';
     case 'UpdateDns':
@@ -100,12 +106,12 @@ const detailOf = ({ kind, state, payload }: Step, flags: string): string | undef
 
 const promotionLine = ({ outcome, from, epoch: { region } }: Promotion): string =>
   outcome === 'already-primary'
-    ? `${region} is the primary already`
-    : `ElastiCache was asked to move the primary from ${from} to ${region}`;
+    ? `${region} is already the primary`
+    : `requested that ElastiCache move the primary from ${from} to ${region}`;
 
 const dnsLines: Readonly<Record<DnsUpdated['outcome'], string | undefined>> = {
-  changed: 'the DNS record was changed',
-  'already-so': 'the DNS record is right already',
+  changed: 'the DNS record was updated',
+  'already-so': 'the DNS record is already correct',
   'not-configured': undefined,
 };
 

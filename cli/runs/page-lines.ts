@@ -6,11 +6,12 @@ import { type Reader, typedIn, whereToRead } from '../audience.ts';
 import type { Session } from '../session.ts';
 import type { Line } from '../text.ts';
 
-/** The lines of a page for the terminal. The requests in it are shown as gdf commands. Pure. */
+/** Formats a page for the terminal, showing its requests as gdf commands. Pure. */
 export const pageLines = (given: Page, session: Reader & Pick<Session, 'config'>): readonly Line[] => {
   const page = composePage(given, session.config);
   const { line, denial, todo, details = [], requests = [], commands, execution } = page;
-  // People paste the commands within sentences too. Without its options, one from a sandbox would go to AWS.
+  // Users also paste commands that appear inside sentences. Without the session's options, a sandbox command would go
+  // to AWS.
   const shown = (text: Advice): string => typedIn(session, text);
   const offer = (why: Advice, command: Advice): string[] => ['', `${shown(why)}:`, `  ${shown(command)}`];
   const facts = [...page.facts, ...details];

@@ -6,24 +6,28 @@ import { confirm } from './dialogue.ts';
 import { pageLines } from './page-lines.ts';
 import { type Ended, type Request, runWorkflow, type Workflow } from './run-workflow.ts';
 
-/** The options of a command that starts a run. `request` has the input's members besides the datastore or cache. */
+/**
+ * The options of a command that starts a run. `request` contains the input fields other than the datastore or cache.
+ */
 export type RunOptions = ChangeOptions & { readonly request: Request };
 
-/** A run to start, and the change that people confirm. */
+/** A run to start, and the change that the user must confirm. */
 export interface Plan {
   readonly workflow: Workflow;
   readonly region: string;
   readonly request: Request;
-  /** The name that people type to confirm. */
+  /** The name that the user types to confirm. */
   readonly name: string;
   readonly change: string;
-  /** What people must know beside the dry run, before they confirm. */
+  /** Additional warnings to show with the dry run, before the user confirms. */
   readonly warnings?: (() => Promise<readonly Line[]>) | undefined;
-  /** May wait until what holds the dry run with this output has passed. Says whether it did. */
+  /**
+   * Optionally waits for the condition that blocked the dry run to clear, given its output. Returns whether it waited.
+   */
   readonly waitOut?: ((output: unknown) => Promise<boolean>) | undefined;
 }
 
-/** Shows what a run would do, and changes nothing. Returns the exit status. */
+/** Shows what a run would do without changing anything. Returns the exit status. */
 export const rehearse = async (session: Session, plan: Omit<Plan, 'name' | 'change'>): Promise<number> => {
   const rehearsed = await dryRun(session, plan);
   return conclude(session, rehearsed, rehearsed.result === 'done' ? await plan.warnings?.() : []);
@@ -33,9 +37,9 @@ export const rehearse = async (session: Session, plan: Omit<Plan, 'name' | 'chan
 export const runAndPrint = async (session: Session, plan: Omit<Plan, 'name' | 'change'>): Promise<number> =>
   conclude(session, await runWorkflow(session, plan));
 
-/** Shows what a run would do. If nothing holds it and people confirm, starts it. Returns the exit status. */
+/** Shows what a run would do, and starts it if nothing blocks it and the user confirms. Returns the exit status. */
 export const rehearseThenRun = async (session: Session, plan: Plan, yes: true | undefined): Promise<number> => {
-  terminal.say('First a dry run, which changes nothing:');
+  terminal.say('Starting with a dry run, which does not change anything:');
   const first = await dryRun(session, plan);
   const hasWaited = first.result === 'held' && (await plan.waitOut?.(first.output));
   const rehearsed = hasWaited ? await dryRun(session, plan) : first;
@@ -53,7 +57,7 @@ const dryRun = async (session: Session, plan: Omit<Plan, 'name' | 'change'>): Pr
   return ended;
 };
 
-/** Prints the result, with the warnings before its verdict. Returns the exit status. */
+/** Prints the result, with the warnings before the summary line. Returns the exit status. */
 export const conclude = (
   session: Session,
   { page, verdict, output, result }: Ended,

@@ -5,8 +5,8 @@ import { highestOf } from '../../functions/state/published-parameter.ts';
 import { primaryIn } from '../../functions/state/roles.ts';
 
 /**
- * The Region that has taken over from `target`, while `target` still takes itself for the published primary. A run in
- * `target` cannot see that behind a cut link, but gdf may reach both Regions. Pure.
+ * Finds the Region that has taken over from `target` while `target` still considers itself the published primary.
+ * During a network partition, a run in `target` cannot detect this, but gdf may be able to reach both Regions. Pure.
  */
 export const successorAmong = (
   read: readonly RegionReport[],

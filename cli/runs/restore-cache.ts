@@ -30,7 +30,7 @@ export const restoreCache = async (options: RunOptions, typed: string | undefine
   const { empty, keepClients, test } = options.request;
   const session = await openSession(options);
   const all = Object.keys(session.config.backups ?? {});
-  if (typed === undefined && all.length > 1) throw new UsageError(`give --all, or name a cache: ${all.join(', ')}`);
+  if (typed === undefined && all.length > 1) throw new UsageError(`specify --all or a cache: ${all.join(', ')}`);
   const [name, cache] = theCache(session.config, typed);
   const reading = test ? undefined : await readCache(session, [name, cache]);
   const region = regionOfRestore(session, { name, cache, regions: reading?.regions ?? [] }, options);
@@ -59,22 +59,23 @@ export const restoreCache = async (options: RunOptions, typed: string | undefine
   );
 };
 
-/** Throws `UsageError` if options contradict each other, or if nobody can confirm. */
+/** Throws `UsageError` if the options conflict, or if a required confirmation cannot be typed. */
 export const checkOptions = (options: RunOptions): void => {
   const { clusterId, existing, accept, keepClients, test } = options.request;
-  if (keepClients && existing) throw new UsageError('--existing moves the clients: give either it or --keep-clients');
-  if (accept && options.request.empty) throw new UsageError('--empty needs no --accept: leave it out');
-  if (accept && !existing) throw new UsageError('only a move needs --accept: add --existing, or leave it out');
-  if (test && existing) throw new UsageError('a test makes its own cluster: give either --test or --existing');
-  if (test && clusterId) throw new UsageError('a test makes its own cluster: give either --test or --cluster-id');
+  if (keepClients && existing)
+    throw new UsageError('--existing moves the clients: it cannot be used with --keep-clients');
+  if (accept && options.request.empty) throw new UsageError('--accept does not apply to --empty: omit it');
+  if (accept && !existing) throw new UsageError('--accept requires --existing: add --existing, or omit --accept');
+  if (test && existing) throw new UsageError('a test creates its own cluster: specify either --test or --existing');
+  if (test && clusterId) throw new UsageError('a test creates its own cluster: specify either --test or --cluster-id');
   if (!options.dryRun && !test) checkAnswerable(options.yes);
 };
 
-/** What people confirm before the run starts. */
+/** Describes the change that the user must confirm before the run starts. */
 export const changeOf = (name: string, region: string, { existing, empty }: RunOptions['request']): string =>
   existing
-    ? `The clients of ${name} will be moved to its cluster in ${region}, with the data that it holds. Nothing will be restored.`
-    : `${name} will be restored in ${region}${empty ? ' without data' : ''}. Its clients will be moved there, unless their cluster still answers.`;
+    ? `The clients of ${name} will be moved to its cluster in ${region}, with that cluster's current data. Nothing will be restored.`
+    : `${name} will be restored in ${region}${empty ? ' without data' : ''}. Its clients will be moved there, unless their current cluster is still responding.`;
 
 const detailOf = ({ kind, state, at, payload }: Step): Advice | undefined => {
   if (kind === 'entered') return undefined;
@@ -87,23 +88,26 @@ const detailOf = ({ kind, state, at, payload }: Step): Advice | undefined => {
     case 'CheckCluster':
       return cluster?.isOver === false && restore ? `${cluster.detail}${progressOf(restore, at)}` : cluster?.detail;
     case 'WarmUp':
-      return restore?.warmUp && (warm?.isOver ? 'your function has filled the cache' : 'your function fills the cache');
+      return (
+        restore?.warmUp &&
+        (warm?.isOver ? 'your function has warmed up the cache' : 'your function is warming up the cache')
+      );
     case 'PublishCache':
-      return published?.held ? `clients are not moved: ${published.held}` : 'the parameter points to the cluster';
+      return published?.held ? `clients were not moved: ${published.held}` : 'the parameter points to the cluster';
     default:
       return undefined;
   }
 };
 
 const planOf = ({ manifest, order, test, empty }: Partial<Restoration> = {}): string => {
-  if (empty) return 'no backup is loaded';
-  if (!manifest) return 'nothing was found against it';
+  if (empty) return 'no backup will be loaded';
+  if (!manifest) return 'no blockers were found';
   return `the backup is ${manifest.backup}${test && order ? `. ${costOfTest(order, manifest)}` : ''}`;
 };
 
 /**
- * ElastiCache does not say how far it is. A line is printed only if it changes, so this gives one every minute, and
- * later one every five.
+ * ElastiCache does not report progress. A line is printed only when it changes, so this produces one line per minute at
+ * first, and one every five minutes later.
  */
 const progressOf = ({ openedAt, lastPass }: Restoration, at: Date): string => {
   const minutes = Math.floor((at.getTime() - Date.parse(openedAt)) / minuteMs);
@@ -132,7 +136,7 @@ const resultOf = ({ end }: EndedRun): Result => {
   return report ? results[report.outcome] : 'failed';
 };
 
-/** Whether a run that has succeeded leaves something urgent to do. */
+/** Whether a successful run still requires urgent action. */
 export const hasTasksLeft = ({ degraded, isShort, dns }: RestoreReport): boolean =>
   degraded.length > 0 || isShort === true || areAnyStranded(dns);
 
@@ -141,20 +145,20 @@ const verdictOf = ({ end }: EndedRun): Advice | undefined => {
   if (!report) return undefined;
   const { cache, region, outcome, obstacles, reason, inUse, asked, replicationGroupId: id } = report;
   const found = report.findings?.some(isWarning)
-    ? 'a real run would start, but read the warnings'
-    : 'nothing was found against it';
+    ? 'a real run would start, but review the warnings'
+    : 'no blockers were found';
   const clear = inUse?.condition === 'refusing' && !asked?.existing ? 'a real run would not move the clients' : found;
   const stayed = asked?.keepClients
-    ? `${id} is ready, and clients stay where they are`
+    ? `${id} is ready, and clients were not moved`
     : `Clients were not moved: ${reason}`;
   const place = inUse?.id === undefined ? `its cluster in ${region}` : `${id} in ${region}`;
   const rest = hasTasksLeft(report) ? ` ${leftToDo}` : '';
   const verdicts: Readonly<Record<RestoreReport['outcome'], Advice>> = {
-    restored: `${cache} is restored in ${region}${asked?.empty ? ' without data' : ''}, and its parameter points there.${rest}`,
-    published: `The parameter of ${cache} points to ${place}.${rest}`,
-    planned: `Dry run: ${obstacles.length > 0 ? 'a real run would stop or fail' : clear}. Nothing changed.`,
+    restored: `${cache} was restored in ${region}${asked?.empty ? ' without data' : ''}, and its parameter points to the new cluster.${rest}`,
+    published: `The parameter for ${cache} points to ${place}.${rest}`,
+    planned: `Dry run: ${obstacles.length > 0 ? 'a real run would be blocked or fail' : clear}. Nothing changed.`,
     passed: isNoProof(report) ? noProof : `The restore test passed.${rest}`,
-    held: obstacles.length > 0 ? 'The run stopped, and changed nothing.' : ended(stayed),
+    held: obstacles.length > 0 ? 'The run stopped without making changes.' : ended(stayed),
     yielded: ended(`The test ended early: ${reason}`),
     failed: storedAdvice(`The run failed. ${sentenceOf(reason)}`),
   };
@@ -175,7 +179,10 @@ export const restoreWorkflow: Workflow = {
   },
 };
 
-/** The same for the dry run before a real one. People read its findings, and may go on: a finding may be wrong. */
+/**
+ * The restore workflow for the dry run that precedes a real run. The user can review the findings and proceed anyway,
+ * because a finding may be wrong.
+ */
 const despiteFindings: Workflow = {
   ...restoreWorkflow,
   resultOf: (run) => {
@@ -185,7 +192,7 @@ const despiteFindings: Workflow = {
   pageOf: async (session, run) => {
     const page = await restoreWorkflow.pageOf(session, run);
     if (despiteFindings.resultOf(run) !== 'done') return page;
-    // The prompt follows, so the page need not offer the command that people have just typed.
+    // A prompt follows, so the page does not need to suggest the command that the user just typed.
     return { ...page, requests: (page.requests ?? []).filter(({ input }) => input.dryRun === true) };
   },
 };

@@ -8,14 +8,14 @@ import { type EndedRun, followRun, type Step } from './follow-run.ts';
 import type { Request } from './run-workflow.ts';
 import { startRun } from './start-run.ts';
 
-/** How a run is followed. */
+/** Options for following a run. */
 interface Following {
-  /** The time between two reads of its history. */
+  /** The interval between reads of the run's history. */
   readonly pollMs?: number;
   readonly onStep?: (step: Step) => void;
 }
 
-/** Starts a run of the failover workflow, and follows it without a word. Throws `UsageError`. */
+/** Starts a run of the failover workflow and follows it without printing anything. Throws `UsageError`. */
 export const runToEnd = async (
   session: Session,
   { region, request }: { readonly region: Region; readonly request: Request },
@@ -25,15 +25,16 @@ export const runToEnd = async (
   return followRun(session, { executionArn, pollMs }, onStep);
 };
 
-/** Why a run has no result. */
+/** Explains why a run has no result. */
 export const failureOf = ({ end: { status, error, cause } }: EndedRun): string => {
   if (status === 'SUCCEEDED') return 'this version of gdf cannot read the result';
   return error === undefined ? status : `${error}: ${errorMessage({ Error: error, Cause: cause })}`;
 };
 
 /**
- * What `--allow-stale-dns` adds to the request of a switchover. A Region of version 0.2.0 would refuse the member, and
- * that wakes people. It does not check DNS either, so a dry run without the member shows which kind of Region this is.
+ * Returns the field that `--allow-stale-dns` adds to a switchover request. A Region on version 0.2.0 would reject the
+ * field, which pages the on-call engineer. Such a Region does not check DNS either, so a dry run without the field
+ * reveals whether the Region supports it.
  */
 export const allowingStaleDns = async (
   session: Session,

@@ -15,52 +15,58 @@ import { type End, type EndedRun, followRun, type Step } from './follow-run.ts';
 import { startRun } from './start-run.ts';
 import { stepPrinter } from './step-lines.ts';
 
-/** The input of a workflow, as docs/console.md shows it. */
+/** The input of a workflow, as documented in docs/console.md. */
 export type Request = Readonly<Record<string, unknown>>;
 
-/** The result of a run. `held`: it changed nothing. For a dry run: a real run would hold. */
+/** The result of a run. `held` means that it changed nothing or, for a dry run, that a real run would be held. */
 export type Result = 'done' | 'held' | 'failed';
 
-/** A workflow, and how to read its runs. */
+/** A workflow and the functions that interpret its runs. */
 export interface Workflow {
   readonly machine: string;
-  /** Its runs are the backups of a move. */
+  /** The runs are backups for a move. */
   readonly isFresh?: boolean;
-  /** The time between two reads of a run's history. */
+  /** The interval between reads of a run's history. */
   readonly pollMs?: number;
-  /** The result of a state in one line. Undefined for states that need no line. `flags` are those of the session. */
+  /**
+   * Describes a state's result in one line, or returns undefined if the state does not need a line. `flags` are the
+   * session's flags.
+   */
   readonly detailOf: (step: Step, flags: string) => Advice | undefined;
   /** Called for every step, before its line is printed. */
   readonly onStep?: (step: Step) => void;
   readonly resultOf: (run: EndedRun) => Result;
-  /** How the run ended, in a sentence or two. Undefined if it has no result. */
+  /** Summarises the run's result in a sentence or two. Undefined if the run has no result. */
   readonly verdictOf: (run: EndedRun, config: Config) => Advice | undefined;
-  /** The page about the run, as data. */
+  /** Builds the page for the run. */
   readonly pageOf: (session: Session, run: EndedRun) => Promise<Page>;
 }
 
-/** The same workflow for one run among many. Its states get no lines. */
+/** Returns a variant of the workflow that does not print its states, for use when many runs are followed at once. */
 export const quietly = (workflow: Workflow, pollMs: number): Workflow => ({
   ...workflow,
   pollMs,
   detailOf: () => undefined,
 });
 
-/** The end of a verdict, if the page has a task. */
-export const leftToDo = 'Something is left to do: see above.';
+/** Appended to a summary if the page lists an action. */
+export const leftToDo = 'Further action is required. See above.';
 
 export interface Ended {
   readonly result: Result;
   readonly page: Page;
-  /** The last line of the output, because the first lines of the page scroll away. */
+  /** Printed last, because the first lines of the page scroll out of view. */
   readonly verdict: Line;
-  /** The execution's own output. */
+  /** The raw output of the execution. */
   readonly output: unknown;
   /** The input of the last state. */
   readonly state: unknown;
 }
 
-/** Starts a workflow in a Region, and reports its states until it ends. Throws `UsageError` if it rejects the request. */
+/**
+ * Starts a workflow in a Region and reports its states until it finishes. Throws `UsageError` if the workflow rejects
+ * the request.
+ */
 export const runWorkflow = async (
   session: Session,
   { workflow, region, request }: { readonly workflow: Workflow; readonly region: string; readonly request: Request },
@@ -69,7 +75,7 @@ export const runWorkflow = async (
   return watchRun(session, { workflow, arn, isDry: request.dryRun === true });
 };
 
-/** Reports the states of a run until it ends. It leaves out the steps before the first that `beginsAt` accepts. */
+/** Reports a run's states until it finishes, skipping all steps before the first one that `beginsAt` accepts. */
 export const watchRun = async (session: Session, { workflow, arn, isDry, beginsAt }: Watched): Promise<Ended> => {
   const printStep = stepPrinter((step) => {
     workflow.onStep?.(step);
@@ -81,9 +87,9 @@ export const watchRun = async (session: Session, { workflow, arn, isDry, beginsA
     hasBegun ||= beginsAt?.(step) ?? true;
     if (hasBegun) printStep(step);
   };
-  const what = isDry ? 'The dry run, which changes nothing,' : 'The run';
+  const what = isDry ? 'The dry run, which does not change anything,' : 'The run';
   const run = await interruptible(
-    `${what} continues without gdf. To see how it ends: ${gdf} history${isDry ? ' --all' : ''}${session.flags}`,
+    `${what} will continue without gdf. To see the result: ${gdf} history${isDry ? ' --all' : ''}${session.flags}`,
     () => followRun(session, { executionArn: arn, pollMs: workflow.pollMs }, onStep),
   );
   refuseWrongRequest(run.end, arn);
@@ -104,7 +110,10 @@ interface Watched {
 
 const styles = { done: 'strong', held: 'warn', failed: 'bad' } as const;
 
-/** The workflow rejected the request itself. gdf has checked its members, so only an older release rejects one as unknown. */
+/**
+ * Throws if the workflow rejected the request. gdf has already validated the fields, so an unknown field indicates an
+ * older release.
+ */
 const refuseWrongRequest = ({ error, cause }: End, arn: string): void => {
   if (error !== 'InvalidRequest' && error !== 'UnknownDatastore') return;
   const message = errorMessage({ Error: error, Cause: cause });
@@ -112,21 +121,21 @@ const refuseWrongRequest = ({ error, cause }: End, arn: string): void => {
   if (member === undefined) throw new UsageError(message);
   const region = arn.split(':')[3];
   throw new UsageError(
-    `${region} runs an older release, which has no ${flagOf(member)}: upgrade it. Nothing was changed`,
+    `${region} runs an older release that does not support ${flagOf(member)}: upgrade it. Nothing was changed`,
   );
 };
 
-/** The page for a run that ended without an outcome, from what its execution shows. */
+/** Builds the page for a run that ended without an outcome, based on its execution. */
 export const failedPage = ({ flags }: Pick<Session, 'flags'>, { arn, end }: EndedRun, section: string): Page => {
-  // A run that could not start has the reason in its output.
+  // If a run could not start, the reason is in its output.
   const [, name, cause] = /^(\w+): (.*)$/s.exec(String(Object(end.output).reason)) ?? [];
   const error = { Error: name ?? end.error ?? end.status, Cause: cause ?? end.cause };
   return {
     kind: 'failed',
     datastore: undefined,
     region: arn.split(':')[3] ?? '',
-    clients: { state: 'unchecked', detail: `\`${gdf} status${flags}\` shows it` },
-    todo: remedyOf(error.Error) ?? 'Read the cause below, and the history of the execution.',
+    clients: { state: 'unchecked', detail: `\`${gdf} status${flags}\` shows the current state` },
+    todo: remedyOf(error.Error) ?? 'Review the cause below and the execution history.',
     facts: [storedAdvice(`${error.Error}: ${errorMessage(error)}`)],
     execution: arn,
     about: [section],

@@ -12,47 +12,58 @@ import { terminal } from '../terminal.ts';
 import type { EndedRun } from './follow-run.ts';
 import type { Plan } from './rehearse-then-run.ts';
 
-/** Behind a cut link, a run takes the clients' Region for lost. gdf may reach both Regions, and know better. */
+/**
+ * During a network partition, a run concludes that the clients' Region is down. gdf may be able to reach both Regions
+ * and cross-check that conclusion.
+ */
 
-/** The cluster in use, if gdf sees that it has its data, and the dry run with this report does not. Pure. */
+/** Returns the active cluster if gdf can see that it still has its data but the dry run cannot. Pure. */
 export const seenByGdfAlone = (report: RestoreReport, seen: InUse | undefined): InUse | undefined => {
-  // A Region up to 0.3.0 does not say why writes fail. Any other answer of the run is newer than the notes that gdf reads.
+  // Regions on 0.3.0 or earlier do not report why writes fail. Any other result from the run is more recent than the
+  // records that gdf reads.
   const isBlind = report.inUse ? report.inUse.condition === 'unseen' : report.servedBy === undefined;
   return isBlind && seen?.region !== report.region && hasItsData(seen?.condition) ? seen : undefined;
 };
 
-/** The page of such a dry run. Pure. */
+/** Adjusts the page of such a dry run. Pure. */
 export const secondSightPage = (
   page: Page,
   { report, seen }: { readonly report: RestoreReport; readonly seen: InUse },
 ): Page => {
   const { cache, region, asked, inUse, notes, obstacles } = report;
-  const summary = `gdf sees that the cache in ${seen.region} has its data: ${seen.detail}. The run in ${region} does not see that.`;
+  const summary = `gdf detects that the cache in ${seen.region} still has its data: ${seen.detail}. The run in ${region} cannot detect this.`;
   const sight = { clients: { state: 'unchecked' }, summary } as const;
   if (asked?.existing)
-    return { ...page, ...sight, facts: [`Clients that move lose what only ${seen.region} holds.`, ...page.facts] };
+    return {
+      ...page,
+      ...sight,
+      facts: [`Clients that move will lose any data that exists only in ${seen.region}.`, ...page.facts],
+    };
   if (asked?.keepClients || obstacles.length > 0)
     return { ...page, ...sight, todo: page.todo && stating('SeenByGdf', page.todo) };
-  const why = `To create the cluster all the same, if clients cannot reach ${seen.region}`;
+  const why = `To create the cluster anyway, if clients cannot reach ${seen.region}`;
   return {
     ...page,
     ...sight,
     todo:
       seen.condition === 'refusing'
         ? endRefusal(seen.refusal, report)
-        : 'Do not restore it while your application can write. The link between the Regions may be cut.',
+        : 'Do not restore it while your application can write. There may be a network partition between the Regions.',
     facts: [
       stating('SeenByGdf', 'A restore would move the clients to older data.'),
       ...notes.map(storedAdvice),
       inUse
         ? 'With --keep-clients, the run only creates the cluster. --existing then moves the clients.'
-        : advice`To restore it all the same, start an execution of "${machineName(names.restore)}" in the console.`,
+        : advice`To restore it anyway, start an execution of "${machineName(names.restore)}" in the console.`,
     ],
     requests: inUse ? [{ why, region, machine: names.restore, input: { cache, ...asked, keepClients: true } }] : [],
   };
 };
 
-/** A workflow whose dry runs also say what gdf sees, and hold if the run would move clients unasked. */
+/**
+ * Wraps a workflow so that its dry runs include gdf's observations, and are held if the run would move clients without
+ * an explicit request.
+ */
 export const withSecondSight = (workflow: Plan['workflow'], sight: InUse | undefined): Plan['workflow'] => {
   const beyond = ({ end }: EndedRun) => {
     const report = knownParts(RestoreReport, end.output);
@@ -64,11 +75,11 @@ export const withSecondSight = (workflow: Plan['workflow'], sight: InUse | undef
     resultOf: (run) => (beyond(run)?.holds ? 'held' : workflow.resultOf(run)),
     verdictOf: (run, config) =>
       beyond(run)?.holds
-        ? 'gdf starts no restore: the cache has its data. Nothing changed.'
+        ? 'gdf did not start a restore, because the cache still has its data. Nothing changed.'
         : workflow.verdictOf(run, config),
     pageOf: async (session, run) => {
       const [page, more] = [await workflow.pageOf(session, run), beyond(run)];
-      // The JSON is the run's own output, which cannot say why gdf stops.
+      // The JSON is the run's raw output, which cannot explain why gdf stops.
       const shown = more ? secondSightPage(page, more) : page;
       const { line, todo } = composePage(shown, session.config);
       if (more && session.output === 'json') terminal.say(line, shownIn(session, todo));

@@ -10,11 +10,11 @@ import { gdf } from '../programs.ts';
 import type { Session } from '../session.ts';
 import { checkRequest } from './check-request.ts';
 
-/** A workflow of a Region. `machine` has no deployment's name before it. */
+/** Identifies a workflow in a Region. `machine` does not include the deployment name prefix. */
 export interface Workflow {
   readonly region: Region;
   readonly machine: string;
-  /** The run is the backup of a move. */
+  /** The run is a backup for a move. */
   readonly isFresh?: boolean | undefined;
 }
 
@@ -24,8 +24,8 @@ export const machineArn = ({ config }: Pick<Session, 'config'>, { region, machin
   `arn:${partitionOf(region) ?? 'aws'}:states:${region}:${config.account}:stateMachine:${namesIn(config).machine(machine)}`;
 
 /**
- * Starts an execution and returns its ARN. If the SDK repeats the call, the execution name ensures that only one
- * execution starts. Throws `UsageError`, or `OutcomeUnknown` if there was no answer.
+ * Starts an execution and returns its ARN. The execution name makes SDK retries idempotent. Throws `UsageError`, or
+ * `OutcomeUnknown` if there was no response.
  */
 export const startRun = async (
   session: Session,
@@ -33,7 +33,7 @@ export const startRun = async (
   input: Readonly<Record<string, unknown>>,
 ): Promise<string> => {
   checkRequest(workflow.machine, input);
-  // Every run of a datastore follows a dry run, so only that waits for this read.
+  // Every run for a datastore is preceded by a dry run, so only the dry run needs to wait for this read.
   if (input.dryRun === true && typeof input.datastore === 'string')
     await refuseUndeployed(session, workflow.region, input.datastore);
   const id = `${new Date().toISOString().replace(/\W/g, '')}-${randomInt(1_000_000)}`;
@@ -47,7 +47,7 @@ export const startRun = async (
     input: JSON.stringify(input),
   });
   const what = input.dryRun === true ? 'dry run' : 'run';
-  const warning = `Whether the ${what} was started is not known: see ${gdf} history${input.dryRun === true ? ' --all' : ''}${session.flags}`;
+  const warning = `The ${what} may or may not have started. To check, run: ${gdf} history${input.dryRun === true ? ' --all' : ''}${session.flags}`;
   const { executionArn = '' } = await changed(session.place(workflow.region), warning, () =>
     statesIn(session, workflow.region).send(command),
   );

@@ -2,16 +2,16 @@ import { terminal } from '../terminal.ts';
 import { hang, type Line } from '../text.ts';
 import type { Step } from './follow-run.ts';
 
-/** The result of a step, with the seconds since the first step. */
+/** The result of a step and the number of seconds since the first step. */
 export interface Told {
   readonly state: string;
   readonly seconds: number;
   readonly detail: string;
-  /** False if the step before was of the same state, and had the same result. */
+  /** False if the previous step had the same state and the same result. */
   readonly isNews: boolean;
 }
 
-/** Passes on each step that has a result. */
+/** Creates a step handler that reports each step that has a result. */
 export const telling = (
   detailOf: (step: Step) => string | undefined,
   tell: (told: Told) => void,
@@ -29,7 +29,7 @@ export const telling = (
   };
 };
 
-/** The states that a workflow repeats while it waits for one thing. */
+/** The states that a workflow repeats while it polls. */
 const polls: readonly string[] = [
   'CheckPromotion',
   'CheckRoles',
@@ -39,11 +39,14 @@ const polls: readonly string[] = [
   'ExportSnapshot',
 ];
 
-/** Prints the steps of a run. On a terminal, a state that polls keeps one line up to date. A log gets each change. */
+/**
+ * Prints the steps of a run. On a terminal, a polling state updates a single line in place. In a log, each change is a
+ * new line.
+ */
 export const stepPrinter = (detailOf: (step: Step) => string | undefined): ((step: Step) => void) => {
   let last: { readonly state: string; readonly line: Line } | undefined;
   return telling(detailOf, ({ state, seconds, detail, isNews }) => {
-    // A restore says itself how long it has taken. In a recorded terminal, each redraw is a further line.
+    // A restore reports its own elapsed time. In a recorded terminal session, each redraw would add a line.
     if (state === 'CheckCluster' && !isNews) return;
     const isErased = state === last?.state && polls.includes(state) && terminal.unsay(last.line);
     if (!isErased && !isNews) return;

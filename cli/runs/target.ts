@@ -10,7 +10,10 @@ import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 
-/** The Region that takes over: the named one, or the first SECONDARY of the preference that answers. Throws `UsageError`. */
+/**
+ * Chooses the Region to promote: the specified Region, or the first reachable SECONDARY in `preference`. Throws
+ * `UsageError`.
+ */
 export const targetOf = async (
   session: Session,
   [name, datastore]: Named,
@@ -27,21 +30,21 @@ export const targetOf = async (
   const primary = members.find((member) => primaryIn(groups.get(member)) === member);
   if (primary && target && groups.get(target)?.outcome === 'dark')
     throw new UsageError(
-      `${primary} is the primary already, and no standby answers: to try anyway, add --region ${target}`,
+      `${primary} is already the primary, and no standby is responding: to try anyway, add --region ${target}`,
     );
   if (target !== preferred)
-    terminal.say({ text: `${preferred} is preferred, but does not answer. Using ${target}.`, style: 'warn' });
+    terminal.say({ text: `${preferred} is preferred but is not responding. Using ${target}.`, style: 'warn' });
   if (target !== undefined) return target;
   refuseBadCredentials(session, groups);
   const said = [...groups].map(([member, read]) =>
-    read.outcome === 'answered' ? `${member} answers` : explain(read.detail, session.place(member)),
+    read.outcome === 'answered' ? `${member} responded` : explain(read.detail, session.place(member)),
   );
-  throw new UsageError(`no SECONDARY was found (${said.join('; ')}): name the Region that takes over with --region`);
+  throw new UsageError(`no SECONDARY was found (${said.join('; ')}): specify the Region to promote with --region`);
 };
 
 /**
- * The first SECONDARY that answers, because no run can start in a dark Region. If none answers, the first one that any
- * Region sees. Pure.
+ * Returns the first reachable SECONDARY, because a run cannot start in an unreachable Region. If none is reachable,
+ * returns the first one that any Region reports. Pure.
  */
 export const reachableTarget = ({ groups, datastore }: Parameters<typeof preferredTarget>[0]): Region | undefined => {
   const preference = datastore.preference.filter((region) => groups.get(region)?.outcome !== 'dark');

@@ -13,7 +13,10 @@ import type { Request } from './run-workflow.ts';
 const maxWaitMs = 30 * minuteMs;
 const betweenDryRunsMs = 20_000;
 
-/** What a change of the Global Datastore brings with it: the Regions agree late, and the new secondary loads its data. */
+/**
+ * Guards that fire temporarily while the Global Datastore is being modified, because the Regions take time to agree and
+ * the new secondary must load its data.
+ */
 const passing: readonly Guard[] = ['ChangeInProgress', 'RolesUnclear', 'TargetUnfit', 'LagTooHigh'];
 
 interface Waiting {
@@ -23,22 +26,28 @@ interface Waiting {
   readonly yes?: true | undefined;
 }
 
-/** Offers to wait if only a change of the Global Datastore holds the dry run with this output. Says whether it waited. */
+/**
+ * Offers to wait if the dry run with this output is blocked only by a Global Datastore modification. Returns whether it
+ * waited.
+ */
 export const waitForChange = async (session: Session, waiting: Waiting, output: unknown): Promise<boolean> => {
   const change = passingIn(output).find(({ guard }) => guard === 'ChangeInProgress');
   if (!change) return false;
   terminal.say('', { text: print(session.config, guardLine(change)), style: 'warn' });
   if (!(await agreesToWait(waiting))) return false;
-  terminal.say(`Waiting for the change to end, for up to ${durationOf(maxWaitMs)}. Ctrl-C stops.`);
+  terminal.say(`Waiting up to ${durationOf(maxWaitMs)} for the change to finish. Press Ctrl-C to stop.`);
   await interruptible('No switchover was started. Nothing changed.', () => repeatDryRun(session, waiting));
   return true;
 };
 
-/** A script that has not asked to wait gets its answer at once. */
+/** A script that did not ask to wait gets an immediate result. */
 const agreesToWait = async ({ wait, yes }: Waiting): Promise<boolean> => {
   if (wait) return true;
-  if (!yes) return /^(y(es)?)?$/i.test(await terminal.ask('Wait for the change to end? You confirm after it. [Y/n] '));
-  terminal.say('To let gdf wait for the change to end, add --wait.');
+  if (!yes)
+    return /^(y(es)?)?$/i.test(
+      await terminal.ask('Wait for the change to finish? You will be asked to confirm afterwards. [Y/n] '),
+    );
+  terminal.say('To wait for the change to finish, add --wait.');
   return false;
 };
 
@@ -51,7 +60,7 @@ const repeatDryRun = async (session: Session, { region, request }: Waiting): Pro
   }
 };
 
-/** The objections of a dry run, if all of them may pass with time. */
+/** Returns a dry run's blockers if all of them may clear with time. */
 const passingIn = (output: unknown): Outcome['objections'] => {
   const objections = knownParts(Outcome, output)?.objections ?? [];
   return objections.every(({ guard }) => passing.includes(guard)) ? objections : [];

@@ -9,7 +9,10 @@ import { askInTime } from '../aws/reach-aws.ts';
 import { reconcileVariables } from '../aws/reconcile-variables.ts';
 import type { Session } from '../session.ts';
 
-/** The ECS services of a datastore or cache, with what `Restart` has noted in each Region. Never rejects. */
+/**
+ * Reads the ECS services of a datastore or cache, with the state that `Restart` has recorded in each Region. Never
+ * rejects.
+ */
 export const readServices = (session: Session, cache: WithServices): Promise<readonly RegionServices[]> =>
   Promise.all(
     regionsWithServices(cache).map(async (region) => {
@@ -21,7 +24,7 @@ export const readServices = (session: Session, cache: WithServices): Promise<rea
     }),
   );
 
-/** The state of each service, against the highest epoch that a Region publishes. */
+/** Evaluates each service against the highest epoch that any Region has published. */
 export const statesOf = (
   regions: readonly RegionServices[],
   readings: readonly { readonly published: PublishedResult }[],

@@ -8,13 +8,16 @@ import type { Session } from '../session.ts';
 import { placesOf } from '../text.ts';
 import { readServices } from './read-services.ts';
 
-/** Whether the ECS services of a Region would follow. `Restart` checks every minute; `checkedAt` lags by up to five. */
+/**
+ * Whether a Region's ECS services would pick up a new endpoint. `Restart` checks every minute, but `checkedAt` can lag
+ * by up to five minutes.
+ */
 export interface ServiceReadiness extends LastCheck {
   readonly kind: 'ecsServices';
   readonly isReady: boolean;
 }
 
-/** One for each Region in which one of these datastores and caches has services. Never rejects. */
+/** Returns one result for each Region in which one of these datastores or caches has services. Never rejects. */
 export const readinessOfServices = async (
   session: Session,
   caches: readonly (readonly [string, WithServices])[],
@@ -32,7 +35,7 @@ export const serviceReadiness = (
   now: Date,
 ): ServiceReadiness => {
   const base = { datastore, kind: 'ecsServices', region, checkedAt: undefined, findings: [], isReady: false } as const;
-  if (read.outcome === 'dark') return { ...base, failure: 'does not answer' };
+  if (read.outcome === 'dark') return { ...base, failure: 'not responding' };
   if (read.outcome !== 'answered') return { ...base, failure: explain(read.detail, session.place(region)) };
   const note = read.value;
   const unchecked = services.map(serviceName).filter((name) => note?.services[name]?.findings === undefined);
@@ -48,8 +51,9 @@ export const serviceReadiness = (
     return [...stuck, ...noted].map((each) => ({ ...each, isBlocking: isBlocking(each) }));
   });
   const found = { ...base, checkedAt: note.checkedAt, findings };
-  if (isOverdue(note, now)) return { ...found, failure: 'Restart has not run lately. See its log and its schedule' };
-  if (!hostIn(note, datastore)) return { ...found, failure: 'no host is published there yet' };
+  if (isOverdue(note, now))
+    return { ...found, failure: 'Restart has not run recently. Check its log and its schedule' };
+  if (!hostIn(note, datastore)) return { ...found, failure: 'no endpoint has been published in that Region yet' };
   return { ...found, isReady: !findings.some((each) => each.isBlocking) };
 };
 
@@ -64,18 +68,24 @@ export const serviceReadinessRow = ({
   const where = `ECS services of ${datastore} in ${region}`;
   if (failure) return { where, state: 'unready', text: failure };
   const shown = findings.map((each) =>
-    findingOf(each, `${each.isBlocking ? 'Would not follow' : 'To check'}: ${each.reason}: ${each.detail}`),
+    findingOf(
+      each,
+      `${each.isBlocking ? 'Would not pick up a new endpoint' : 'Warning'}: ${each.reason}: ${each.detail}`,
+    ),
   );
   return { where, ...checked(checkedAt, findings.length === 0), findings: shown };
 };
 
-/** The last lines of `gdf ready`. None of them says "ready" while an application would not follow. Pure. */
+/**
+ * Builds the summary lines of `gdf ready`. They never report "ready" if an application would not pick up a new
+ * endpoint. Pure.
+ */
 export const withServiceVerdict = (
   verdicts: readonly Conclusion[],
   all: readonly ServiceReadiness[],
 ): readonly Conclusion[] => {
   const places = placesOf(all.filter(({ isReady }) => !isReady));
   if (!places) return verdicts;
-  const text = `Not ready: the ECS services of ${places} may not follow a move.`;
+  const text = `Not ready: the ECS services of ${places} may not pick up a new endpoint.`;
   return [...verdicts.filter(({ state }) => state === 'unready'), { state: 'unready', text }];
 };

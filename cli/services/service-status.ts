@@ -7,7 +7,7 @@ import { groupsBy } from '../groups-by.ts';
 import { gdf } from '../programs.ts';
 import { indented, type Line, table, warning } from '../text.ts';
 
-/** The ECS services in `gdf status`, for datastores and caches alike. All of it is pure. */
+/** The ECS services section of `gdf status`, for both datastores and caches. Every function in this file is pure. */
 
 export const doAllFollow = (services: readonly PlacedState[] = []): boolean => laggingAmong(services).length === 0;
 
@@ -20,7 +20,7 @@ const styles = {
   stuck: 'bad',
 } as const satisfies Record<PlacedState['state'], unknown>;
 
-/** A table with one row for each service, after an empty line. Nothing without services. */
+/** Formats a blank line and a table with one row per service. Empty if there are no services. */
 export const serviceLines = (services: readonly PlacedState[] = []): readonly Line[] => {
   const rows = services.map((each) => [
     serviceName(each),
@@ -35,7 +35,10 @@ export const serviceLines = (services: readonly PlacedState[] = []): readonly Li
   ];
 };
 
-/** The same for an overview, whose first line names a silent Region, and whose rows show a restart in progress. */
+/**
+ * The service warnings for an overview. Omits unreachable Regions and restarts in progress, which the overview's
+ * headline and rows already show.
+ */
 export const serviceWarnings = (services: readonly PlacedState[] = []): readonly Line[] => [
   ...laggingAmong(services)
     .filter(({ state }) => state !== 'restarting')
@@ -43,16 +46,21 @@ export const serviceWarnings = (services: readonly PlacedState[] = []): readonly
   ...findingLines(services),
 ];
 
-/** The cause of `unknown` lies in the Region. Without the service's name, one line covers all caches. */
+/**
+ * The cause of `unknown` is in the Region, not the service. Omitting the service name lets one line cover all caches.
+ */
 const warningOf = (each: PlacedState): string =>
   each.state === 'unknown'
-    ? `Whether the ECS services in ${each.region} follow is not known: ${ended(each.detail)}`
+    ? `Unknown whether the ECS services in ${each.region} have the current endpoint: ${ended(each.detail)}`
     : lineOf(each);
 
-/** A hundred services may each have the tag `latest`. */
+/** A hundred services could each have a finding for the `latest` tag. */
 const maxFindings = 5;
 
-/** What would hinder the next restart, the most serious first. The row of a stuck service has its cause already. */
+/**
+ * Lists the problems that would affect the next restart, most severe first. The row of a stuck service already shows
+ * its cause.
+ */
 const findingLines = (services: readonly PlacedState[]): readonly Line[] => {
   const found = services
     .flatMap(({ region, state, findings = [] }) =>
@@ -73,6 +81,6 @@ const findingLines = (services: readonly PlacedState[]): readonly Line[] => {
   ];
 };
 
-/** The member `services` of the JSON. Absent without services. */
+/** Builds the `services` field of the JSON output. Absent if there are no services. */
 export const serviceData = (services: readonly PlacedState[] = []) =>
   services.length === 0 ? undefined : services.map(({ isSilent: _, isIdle: __, ...rest }) => rest);

@@ -11,7 +11,7 @@ import type { Session } from '../session.ts';
 import type { Line } from '../text.ts';
 import { asDeployed, readReport } from './read-region.ts';
 
-/** Whether clients can write. `primary` is set if they can: the Region that takes their writes. */
+/** Whether clients can write. If they can, `primary` is the Region that accepts their writes. */
 export type ClientsNow = Availability & { readonly primary?: string };
 
 export interface Reading {
@@ -19,19 +19,23 @@ export interface Reading {
   readonly clients: ClientsNow;
 }
 
-/** A Region that lives has answered by the time that the command needs the result. A lost one must not hold it up. */
+/**
+ * A healthy Region will have responded by the time the command needs the result. A failed Region must not delay the
+ * command.
+ */
 const graceMs = 1000;
 
 /**
- * Begins to read whether clients can write, beside the other work of a command that replaces a primary. The returned
- * function waits at most a second for missing answers, and never rejects. Route 53 is not read: runs need its quota.
+ * Starts reading write availability in the background, while a command that replaces a primary does its other work. The
+ * returned function waits at most one second for outstanding responses and never rejects. Route 53 is not read, because
+ * runs need its quota.
  */
 export const beginToReadClients = (session: Session, [name, inFile]: Named): (() => Promise<Reading>) => {
   const { promise: ended, resolve: end } = Promise.withResolvers<void>();
   const inTime: Session['inTime'] = (who, call) =>
     Promise.race([
       session.inTime(who, call),
-      ended.then(() => ({ outcome: 'unknown', detail: `${who} has not answered yet` }) as const),
+      ended.then(() => ({ outcome: 'unknown', detail: `${who} has not responded yet` }) as const),
     ]);
   const reading = Promise.all(
     Object.keys(inFile.replicationGroups).map((region) =>
@@ -46,8 +50,9 @@ export const beginToReadClients = (session: Session, [name, inFile]: Named): (()
 };
 
 /**
- * What `gdf status` finds, but `served` only after a write in the last check. For `gdf status`, a write counts for two
- * checks, and a run may ask about a dead primary before that time is over. Pure.
+ * Evaluates write availability like `gdf status`, but reports `served` only if the last check included a successful
+ * write. `gdf status` counts a write for two checks, and a run may request approval to replace a dead primary within
+ * that time. Pure.
  */
 export const clientsNow = (
   reports: readonly RegionReport[],
@@ -57,14 +62,15 @@ export const clientsNow = (
   const found = whoCanWrite(signs);
   if (found.state !== 'served') return found;
   const probes = reports.flatMap(({ probe }) => valueIfAnswered(probe) ?? []);
-  // A `Probe` that was lost with its cache leaves a good last check. That is no newer than the last data that arrived.
+  // If `Probe` went down together with its cache, its last check still looks healthy. Such a check is no newer than the
+  // last replicated data.
   const stoppedAt = Math.max(0, ...probes.filter(({ badSince }) => badSince !== undefined).map(lastMovedAt));
   return !found.isDoubtful && probes.some((probe) => probe.lookedAt > stoppedAt && sawWrite(probe))
     ? { ...found, primary: signs.primary }
-    : { state: 'unknown', detail: 'the last checks show no write' };
+    : { state: 'unknown', detail: 'the last checks do not show a successful write' };
 };
 
-/** A promotion under way hides all other signs. One that has led to the question of a separation must not. */
+/** A promotion in progress masks all other signals. A promotion that has led to a separation request must not. */
 const withoutFailedPromotion = (report: RegionReport): RegionReport => {
   if (report.incident.outcome !== 'answered') return report;
   const { intent, ...value } = report.incident.value;
@@ -77,13 +83,14 @@ const sawWrite = ({ role, shards, lookedAt, primaryReachedAt }: ProbeMemory): bo
     ? shards.every(({ heartbeatMovedAt }) => heartbeatMovedAt === lookedAt)
     : primaryReachedAt === lookedAt;
 
-/** The warning for whoever is about to give `target` the writes of a primary that takes them. Pure. */
+/** Warns an operator who is about to promote `target` while the primary is still accepting writes. Pure. */
 export const servedLines = (
   { datastore, target }: { readonly datastore: string; readonly target: string },
   clients: ClientsNow,
 ): readonly Line[] => {
   const { primary } = clients;
   if (primary === undefined) return [];
-  const risk = primary === target ? '' : ` If ${target} takes over, the writes that have not reached it are lost.`;
+  const risk =
+    primary === target ? '' : ` If ${target} takes over, any writes that have not been replicated to it will be lost.`;
   return [{ text: `${datastore}: ${clientsLine(clients)}${risk}`, style: 'warn', of: clients }];
 };

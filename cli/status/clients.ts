@@ -12,7 +12,7 @@ import { openProblemsIn, pagedProblemsIn } from './open-problems.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import { regionBehind, type Status } from './read-status.ts';
 
-/** What gdf has read of the primary, and of each group of clients but the services. Pure. */
+/** Evaluates the primary and each group of clients, excluding ECS services. Pure. */
 export const verdictOf = (status: Status): Verdict => {
   const { availability, datastore, regions, flag } = status;
   const lead = highestPublishedIn(regions)?.primaryRegion;
@@ -27,7 +27,7 @@ export const verdictOf = (status: Status): Verdict => {
   return { ...availability, groups };
 };
 
-/** Who can write, whether or not the services follow. */
+/** Write availability, regardless of whether the ECS services have the current endpoint. */
 export type Clients = Pick<Lead, 'state' | 'line'>;
 
 /** Pure. */
@@ -38,7 +38,9 @@ export const clientsOf = (status: Status): Clients => {
 
 const served: Reach = { state: 'served' };
 
-/** The clients that are seen not to be led to the primary, as a Region would report them. Pure. */
+/**
+ * Finds the clients that are known not to be pointed to the primary, in the format that a Region would report. Pure.
+ */
 export const strandedIn = (status: Status): Pick<Availability, 'misled' | 'dns'> => {
   const misled = ofParameters(status.regions).flatMap(({ name, state }) => (state === 'unserved' ? name : []));
   return { ...(misled.length > 0 && { misled }), dns: dnsClientsIn(status) };
@@ -60,10 +62,10 @@ const dnsClientsIn = (status: Status): DnsClients | undefined => {
   };
 };
 
-/** gdf does not reach the cache, so only the primary's own Region knows what the key holds. */
+/** gdf cannot connect to the cache, so only the primary's Region knows the value of the key. */
 const ofKey = (regions: readonly RegionReading[], lead: Region): Reach =>
   pagedProblemsIn(regions).some(({ region, reason }) => region === lead && reason === 'PrimaryNotAnnounced')
-    ? { state: 'unknown', why: `the key does not name ${lead}` }
+    ? { state: 'unknown', why: `the key does not point to ${lead}` }
     : served;
 
 const ofParameters = (regions: readonly RegionReading[]): readonly (Group & { readonly name: Region })[] => {
@@ -78,17 +80,20 @@ const ofParameters = (regions: readonly RegionReading[]): readonly (Group & { re
 export const highestPublishedIn = (regions: readonly RegionReading[]) =>
   highestOf(regions.map(({ published }) => valueIfAnswered(published)));
 
-/** The Regions that call themselves PRIMARY, once a view that only lags is corrected. */
+/** Lists the Regions that report themselves as PRIMARY, after correcting views that are merely out of date. */
 export const primariesIn = ({ regions, readAt }: Status): readonly Region[] =>
   withTrueViews(regions, readAt).flatMap((reading) => (roleOf(reading) === 'PRIMARY' ? reading.region : []));
 
-/** `original` is what the primary's own Region publishes. Nobody reads the parameter of a Region that is dark. */
+/**
+ * `original` is the endpoint that the primary's Region publishes. An unreachable Region's parameter is ignored, because
+ * no client can read it.
+ */
 const ofParameter = (
   { published }: RegionReading,
   { lead, original }: { readonly lead: Region; readonly original: PublishedEndpoint | undefined },
 ): Reach => {
   if (published.outcome === 'dark') return served;
-  if (isGarbled(published)) return { state: 'unserved', why: 'the parameter is not valid' };
+  if (isGarbled(published)) return { state: 'unserved', why: 'the parameter is invalid' };
   if (published.outcome !== 'answered') return { state: 'unknown', why: 'the parameter could not be read' };
   const { primaryRegion } = published.value ?? {};
   const [host] = hostsOf(published.value);
@@ -101,20 +106,23 @@ const ofParameter = (
   };
 };
 
-/** What is wrong for the clients of the DNS record, or not known. Undefined if it points to the published primary. */
+/**
+ * Returns the problem or uncertainty that affects DNS clients. Undefined if the DNS record points to the published
+ * primary.
+ */
 export const ofRecord = ({ datastore: { dns }, record, regions }: Status): Reach | undefined => {
   const lead = highestPublishedIn(regions);
   if (dns === 'none' || record === undefined || lead === undefined) return undefined;
-  // Route 53's control plane fails with us-east-1. The primary's Region still resolves the record.
+  // The Route 53 control plane goes down with us-east-1, but the primary's Region can still resolve the DNS record.
   const { standing = [] } = valueIfAnswered(regions.find(({ region }) => region === lead.primaryRegion)?.memory) ?? {};
   if (record.outcome !== 'answered' && standing.some(({ reason, detail }) => reason === 'RecordNotChanged' && detail))
-    return { state: 'unserved', why: 'the record could not be changed' };
+    return { state: 'unserved', why: 'the DNS record could not be updated' };
   if (record.outcome !== 'answered') return { state: 'unknown', why: 'Route 53 could not be read' };
   if (isHostOf(lead, record.value)) return undefined;
   const target = regionBehind(record.value, regions) ?? record.value;
   return {
     state: 'unserved',
-    why: target === undefined ? 'the record does not exist' : `the record points to ${target}`,
+    why: target === undefined ? 'the DNS record does not exist' : `the DNS record points to ${target}`,
   };
 };
 
@@ -122,6 +130,6 @@ export const ofRecord = ({ datastore: { dns }, record, regions }: Status): Reach
 export const canAllWrite = (status: Status): boolean =>
   clientsOf(status).state === 'served' && !hasSecondWriter(status);
 
-/** If two caches accept writes, those to one of them will be lost. */
+/** If two clusters accept writes, the writes to one of them will be lost. */
 export const hasSecondWriter = (status: Status): boolean =>
   primariesIn(status).length > 1 || openProblemsIn(status).some(({ reason }) => reason === 'NotDemoted');

@@ -19,7 +19,7 @@ import type { Status } from './read-status.ts';
 import { standbyIn } from './standby.ts';
 import { isPausedByGameDay, unreadSuccessor } from './stored-verdict.ts';
 
-/** The facts that the Regions have stored, and the one that only gdf has: what it could not read. Pure. */
+/** Collects the facts that the Regions have stored, plus one that only gdf knows: what it could not read. Pure. */
 export const factsOfStatus = (status: Status): Facts => {
   const { availability, datastore, regions, readAt: now } = status;
   const lead = highestPublishedIn(regions);
@@ -27,9 +27,10 @@ export const factsOfStatus = (status: Status): Facts => {
   const isContested = primaries.length > 1;
   const [primary] = primaries;
   const probes = regions.flatMap((each) => recentCheck(each, { datastore, now })?.probe ?? []);
-  // An old primary that returns calls itself PRIMARY too, so the published Region must admit that it is replaced.
+  // A recovering old primary also reports itself as PRIMARY, so the published Region must itself report that it was
+  // replaced.
   const isReplaced = regions.some((each) => each.region === lead?.primaryRegion && roleOf(each) === 'SECONDARY');
-  // Break glass publishes a cache as soon as it takes writes. The API may show its role much later.
+  // The break-glass procedure publishes a cluster as soon as it accepts writes. The API may report its role much later.
   const isAheadOfApi = lead?.byHand && regions.some(({ group }) => valueIfAnswered(group)?.status === 'modifying');
   const { standby, leaving } = standbyIn(status);
   return {
@@ -40,7 +41,7 @@ export const factsOfStatus = (status: Status): Facts => {
     standby,
     leaving,
     others: regions.some(({ group }) => valueIfAnswered(group)?.status === 'primary-only') ? 'none' : undefined,
-    // gdf has no role of its own. A Region whose role it could not read is in `unread`.
+    // gdf itself does not have a role. Regions whose role it could not read are listed in `unread`.
     blind: undefined,
     separated: lead?.separated ? lead.primaryRegion : undefined,
     successor: unreadSuccessor(regions)?.epoch.region ?? (isContested ? lead?.primaryRegion : undefined),
@@ -71,13 +72,13 @@ const underWayIn = (status: Status): UnderWay | undefined => {
   return changes.find(({ kind }) => kind === 'promotion') ?? changes[0];
 };
 
-/** `Reconcile` also takes the claim, for some seconds of a pass. */
+/** `Reconcile` also holds the lock for a few seconds during a pass. */
 const isClaimedByRun = ({ incident }: RegionReading): boolean => {
   const { claim } = valueIfAnswered(incident) ?? {};
   return claim !== undefined && !isReconcile(claim.owner);
 };
 
-/** It takes two checks to see a new primary's heartbeat move. With `economy`, that is up to two minutes. */
+/** It takes two checks to see a new primary's heartbeat advance. With `economy`, that can take two minutes. */
 const wasJustPublished = ({ incident }: RegionReading, now: number): boolean => {
   const publishedAt = valueIfAnswered(incident)?.intent?.publishedAt;
   return publishedAt !== undefined && now - Date.parse(publishedAt) <= 2 * minuteMs;
@@ -89,26 +90,30 @@ const changeIn = (reading: RegionReading, now: number): UnderWay | undefined => 
   const intent = incident.outcome === 'answered' ? newestIntent(incident.value) : undefined;
   const since = valueIfAnswered(memory)?.changingSince ?? now;
   const calledAt = isCallOpen(intent) ? Date.parse(intent.calledAt) : undefined;
-  // A change that began before the call is not its promotion. Nor is a cluster promoted once it has left.
+  // A change that started before the call is not that call's promotion. A cluster that has left the Global Datastore is
+  // not being promoted either.
   return calledAt !== undefined && calledAt <= since && roleOf(reading) !== undefined
     ? { kind: 'promotion', region, calledAt, ageMs: now - calledAt }
     : { kind: 'change', ageMs: now - since };
 };
 
-/** `gdf resume` deletes the switch. It does not change the deployed mode. */
+/** `gdf resume` deletes the automation switch but does not change the deployed mode. */
 const isPaused = ({ switch: parameter, automation: { automation }, deployed }: RegionReading): boolean =>
   parameter !== undefined && automation !== 'unknown' && automation !== valueIfAnswered(deployed)?.automation;
 
-/** The most urgent first. All that makes `gdf ready` fail is among them, unless it is an open problem or unread. */
+/**
+ * Lists the warnings, most urgent first. They include everything that makes `gdf ready` fail, except open problems and
+ * failed reads.
+ */
 const remarksIn = (status: Status): readonly Remark[] => {
   const { regions } = status;
   const inOutage = regionInOutage(regions);
   const until = cooldownEnd(status);
-  // `probe-ran` may end by itself.
+  // `probe-ran` may clear on its own.
   const alarms = raisedAlarmsIn(status).toSorted(
     (a, b) => Number(a.reason === 'probe-ran') - Number(b.reason === 'probe-ran'),
   );
-  // A cut link or an obstacle names a cause. Alarms and outages are only symptoms.
+  // A network partition or a blocker identifies a cause. Alarms and outages are only symptoms.
   const noted = regions.flatMap((reading) => remarkOnMemory(reading, status) ?? []);
   const firing = regions.some((reading) => hasJustRecovered(reading, status.readAt)) ? [] : (status.firing ?? []);
   const cutOff = where(regions, (reading) => cutLink(reading, status).length > 0);
@@ -124,7 +129,7 @@ const remarksIn = (status: Status): readonly Remark[] => {
   ];
 };
 
-/** A client alarm ends some minutes after the outage that raised it. */
+/** A client alarm clears a few minutes after the outage that triggered it. */
 const hasJustRecovered = ({ incident }: RegionReading, now: number): boolean => {
   const servedSince = valueIfAnswered(incident)?.outage?.servedSince;
   return servedSince !== undefined && now - Date.parse(servedSince) <= 5 * minuteMs;
@@ -151,7 +156,7 @@ const remarkOnMemory = (reading: RegionReading, status: Status): Remark | undefi
   return checkedAheadAt === undefined ? { code: 'AwaitReadiness', region } : undefined;
 };
 
-/** `Reconcile` skips its readiness checks in an outage, and for some minutes after the move that ends it. */
+/** `Reconcile` skips its readiness checks during an outage and for a few minutes after the failover that ends it. */
 const areChecksSuspended = ({ incident }: RegionReading, now: number): boolean => {
   const { outage } = valueIfAnswered(incident) ?? {};
   return outage !== undefined && !hasEnded(outage, now);

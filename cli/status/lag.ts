@@ -7,7 +7,10 @@ import type { Status } from './read-status.ts';
 
 type Context = Pick<Status, 'availability' | 'datastore' | 'readAt'>;
 
-/** Both measures of the lag keep their last value when data stops. So they count only while data arrives. Pure. */
+/**
+ * Both lag measurements keep their last value when replication stops, so they are valid only while data is arriving.
+ * Pure.
+ */
 export const isLagCurrent = ({ probe }: RegionReading, { availability, datastore, readAt }: Context): boolean => {
   const check = valueIfAnswered(probe);
   return (
@@ -19,7 +22,10 @@ export const isLagCurrent = ({ probe }: RegionReading, { availability, datastore
   );
 };
 
-/** The lag by AWS's metric, or else by the last heartbeat. Without a current lag, when data last arrived. Pure. */
+/**
+ * Formats the lag from the AWS metric, falling back to the last heartbeat. If the lag is not current, shows when data
+ * last arrived. Pure.
+ */
 export const lagText = (reading: RegionReading, context: Context): string => {
   const check = valueIfAnswered(reading.probe);
   if (reading.probe.outcome !== 'answered') return 'not read';

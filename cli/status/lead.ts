@@ -11,9 +11,9 @@ import { whereToRead } from '../audience.ts';
 import { gdf } from '../programs.ts';
 import { availabilityStyles, hang, indented, type Line } from '../text.ts';
 
-/** The first lines of `gdf status`, for datastores and caches alike. All of it is pure. */
+/** The headline of `gdf status`, for both datastores and caches. Every function in this file is pure. */
 
-/** What gdf has found of the cache itself. `move` is the one that its next step offers. */
+/** gdf's findings about the cache itself. `move` is the cutover that the next step proposes. */
 interface Found extends Pick<Known, 'clients' | 'summary' | 'move'> {
   readonly todos: readonly string[];
 }
@@ -24,7 +24,7 @@ interface Subject {
   readonly services?: readonly PlacedState[];
   /** The Region of the cluster that clients use. */
   readonly inUse: Region | undefined;
-  /** The status of a backed-up cache has its own lines about the way home. */
+  /** A backed-up cache's status has its own lines about failback. */
   readonly canSwitchOver?: true;
 }
 
@@ -33,7 +33,10 @@ interface Hints {
   readonly config: Audience;
 }
 
-/** An outage is over only when the applications write again. Trouble of the cache itself comes first. */
+/**
+ * Includes the ECS services, because an outage ends only when applications can write again. Problems with the cache
+ * itself come first.
+ */
 export const statusLead = ({ todos: own, ...found }: Found, subject: Subject, hints: Hints): Lead => {
   const { name, cache, services = [], inUse } = subject;
   const present: Move | undefined = inUse === undefined ? undefined : { stage: 'past', to: inUse };
@@ -42,10 +45,10 @@ export const statusLead = ({ todos: own, ...found }: Found, subject: Subject, hi
   const isUnused = isServed && move && serviceWarning(cache, { ...move, services });
   const apart = isServed && move && !isUnused ? regionsWithoutPath(cache, { ...move, services }) : [];
   const checks = apart.map(
-    (region) => `If the ECS services in ${region} are meant to serve, check that they can write.`,
+    (region) => `If the ECS services in ${region} are meant to serve traffic, check that they can write.`,
   );
   const ofServices = [isUnused && howToServe(subject, hints), howToFollow(subject, hints)];
-  // A service gets no new host before its Region does.
+  // A service cannot get the new endpoint before its Region has published it.
   const comeFirst = isServed && !laggingAmong(services).some(({ state }) => state === 'behind');
   const todos = [
     ...(comeFirst ? [...ofServices, ...own] : [...own, ...ofServices]),
@@ -74,20 +77,20 @@ const howToServe = ({ name, services, cache, inUse, canSwitchOver }: Subject, { 
   const here = `${idle.some((each) => each === inUse) ? 'scale it up' : 'start it'} in ${inUse}`;
   const running = regionsWithServices(cache).find((each) => !absent.includes(each));
   const back = canSwitchOver && running && `${gdf} switchover ${name} --region ${running} --dry-run${flags}`;
-  return `If your application cannot write, ${here}${back ? `, or check a switchover to ${running}: ${back}` : '.'}`;
+  return `If your application cannot write, ${here}${back ? `, or preview a switchover to ${running}: ${back}` : '.'}`;
 };
 
 const howToFollow = ({ name, services = [] }: Subject, { flags, config }: Hints): string | undefined => {
   const has = (state: PlacedState['state']): boolean => laggingAmong(services).some((each) => each.state === state);
-  const watch = `To follow it: ${gdf} status ${name} --watch${flags}`;
-  if (has('stuck')) return `Remove the cause of the stuck restart. See: ${whereToRead(config, 'RestartStuck')}`;
+  const watch = `To watch it: ${gdf} status ${name} --watch${flags}`;
+  if (has('stuck')) return `Fix the cause of the stuck restart. See: ${whereToRead(config, 'RestartStuck')}`;
   if (has('unknown'))
-    return `Find out why a service is not watched, unless its Region has just returned or was just deployed. See: ${whereToRead(config, 'services-unwatched')}`;
-  if (has('behind')) return `A service is not restarted until its Region publishes the new host. ${watch}`;
-  return has('restarting') ? `Wait for the restart, which takes minutes. ${watch}` : undefined;
+    return `Find out why a service is not being monitored, unless its Region has just recovered or was just deployed. See: ${whereToRead(config, 'services-unwatched')}`;
+  if (has('behind')) return `A service is not restarted until its Region publishes the new endpoint. ${watch}`;
+  return has('restarting') ? `Wait for the restart, which takes several minutes. ${watch}` : undefined;
 };
 
 const howToPrepare = (services: readonly PlacedState[], { config }: Hints): string | undefined =>
   laggingAmong(services).length === 0 && services.some(({ findings }) => findings?.some(isBlocking))
-    ? `An ECS service would not follow the next move. Correct the finding. See: ${whereToRead(config, 'RestartWouldFail')}`
+    ? `An ECS service would not pick up the next endpoint change. Fix the finding. See: ${whereToRead(config, 'RestartWouldFail')}`
     : undefined;

@@ -8,21 +8,27 @@ import { durationOf } from '../../functions/shared/time.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import type { Status } from './read-status.ts';
 
-/** What hinders the next failover to a Region, for `gdf status` and `gdf ready` alike. Pure. */
+/**
+ * Lists the problems that would affect the next failover to a Region. Used by both `gdf status` and `gdf ready`. Pure.
+ */
 export const obstaclesOf = (reading: RegionReading, status: Status): readonly Obstacle[] => {
   const stored = obstaclesIn(valueIfAnswered(reading.memory));
   return stored.some(isOfReplication) ? stored : [...cutLink(reading, status), ...stored];
 };
 
-/** A standby cannot tell a cut link from an outage, and stores no finding then. gdf sees that the primary is well. */
+/**
+ * A standby cannot distinguish a network partition from an outage, so it does not store a finding. gdf can see that the
+ * primary is healthy.
+ */
 export const cutLink = (
   reading: RegionReading,
   { availability, datastore, readAt: now }: Status,
 ): readonly Obstacle[] => {
   const { probe } = recentCheck(reading, { datastore, now }) ?? {};
   if (availability.state !== 'served' || roleOf(reading) !== 'SECONDARY' || probe?.badSince === undefined) return [];
-  // A check follows its Region's own parameter. While that names the standby itself, the check does not test the primary.
+  // A check follows its Region's local parameter. While that parameter points to the standby itself, the check does not
+  // test the primary.
   if (valueIfAnswered(reading.published)?.primaryRegion === reading.region) return [];
   const since = lastMovedAt(probe) || probe.badSince;
-  return [{ reason: 'ReplicationStopped', detail: `no data has arrived for ${durationOf(now - since)}` }];
+  return [{ reason: 'ReplicationStopped', detail: `no data has been replicated for ${durationOf(now - since)}` }];
 };

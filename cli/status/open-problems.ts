@@ -11,17 +11,17 @@ import { type PagingAlarm, pagingAlarms } from './read-paged.ts';
 import type { RegionReading } from './read-region.ts';
 import type { Status } from './read-status.ts';
 
-/** Something that people were paged about, and that goes on. */
+/** An ongoing problem that has been paged. */
 export interface OpenProblem {
   readonly region: Region;
   readonly reason: string;
   readonly detail: string;
   readonly since?: string | undefined;
-  /** The heading of its section in the runbook. */
+  /** The heading of the problem's runbook section. */
   readonly section: string;
 }
 
-/** The open problems and alarms of all Regions, the most urgent first. Pure. */
+/** Lists the open problems and alarms in all Regions, most urgent first. Pure. */
 export const openProblemsIn = (status: Status): readonly OpenProblem[] => [
   ...pagedProblemsIn(status.regions),
   ...raisedAlarmsIn(status),
@@ -39,7 +39,10 @@ export const pagedProblemsIn = (regions: readonly RegionReading[]): readonly Ope
     });
 };
 
-/** First writes at risk, then clients now, then what would stop a failover. A cause comes before its symptom. */
+/**
+ * Ranks risks to writes first, then current client impact, and then failover blockers. A cause ranks before its
+ * symptom.
+ */
 const rankOf = (one: Standing, all: readonly Standing[]): number => {
   const isSymptom = one.reason === 'NotFollowing' && all.some(keepsFromFollowing);
   return [rowOf(one).afterLoss, !isDaily(one) && !isSymptom, rowOf(one).blocks && !isSymptom, true].findIndex(Boolean);
@@ -52,7 +55,7 @@ export const raisedAlarmsIn = ({ regions, datastore, readAt: now }: Status): rea
       .map((reason) => ({ region: reading.region, reason, detail: pagingAlarms[reason].means, section: reason })),
   );
 
-/** An alarm ends some minutes after its cause, so a recent health check can refute it. */
+/** An alarm clears a few minutes after its cause, so a recent health check can show that it is stale. */
 const isOutdated = (alarm: PagingAlarm, check: ReturnType<typeof recentCheck>): boolean => {
   if (!check) return false;
   const { probe, report } = check;
@@ -61,14 +64,14 @@ const isOutdated = (alarm: PagingAlarm, check: ReturnType<typeof recentCheck>): 
   return alarm === 'primary-down' && probe.primaryReachedAt === probe.lookedAt;
 };
 
-/** A Region that has paged an outage, and has not seen its end. Pure. */
+/** Finds a Region that has paged an outage and has not observed its end. Pure. */
 export const regionInOutage = (regions: readonly RegionReading[]): Region | undefined =>
   regions.find(({ incident }) => {
     const { outage } = valueIfAnswered(incident) ?? {};
     return outage && outage.servedSince === undefined && pagesSinceEnd(outage).length > 0;
   })?.region;
 
-/** When the cooldown of the last failover ends, as Unix time in milliseconds. Undefined if none is in force. Pure. */
+/** The end of the last failover's cooldown, as Unix time in milliseconds. Undefined if no cooldown is active. Pure. */
 export const cooldownEnd = ({ regions, datastore, readAt }: Status): number | undefined => {
   const published = new Map(regions.map((reading) => [reading.region, reading.published]));
   const end = (newestPromotion({ published }) ?? 0) + datastore.policy.cooldown * 1000;

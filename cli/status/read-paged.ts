@@ -8,26 +8,29 @@ import { attempt } from '../../functions/shared/call-result.ts';
 import { journalIn } from '../aws/journal-in.ts';
 import type { Session } from '../session.ts';
 
-/** What a Region has paged people about: by its notifier, and by its alarms. */
+/** The pages that a Region has sent through its notifier and its alarms. */
 export interface Paged {
   readonly memory: CallResult<ReconcileMemory | undefined>;
-  /** Those that are in ALARM, by their sections in the runbook. */
+  /** The alarms that are in the ALARM state, identified by their runbook sections. */
   readonly alarms: CallResult<readonly PagingAlarm[]>;
 }
 
-/** The alarms that page for as long as their cause lasts. */
+/** The alarms that keep paging for as long as their cause persists. */
 export const pagingAlarms = {
   'reconcile-failing': {
     nameOf: (_: string, deployment: Deployment) => namesIn(deployment).operationAlarm('reconcile-failing'),
-    means: 'Reconcile fails',
+    means: 'Reconcile is failing',
   },
-  'probe-ran': { nameOf: names.probeRanAlarm, means: 'no health check is complete' },
-  'primary-down': { nameOf: names.primaryDownAlarm, means: 'no data arrives, and no test write passes' },
-  'replication-broken': { nameOf: names.replicationBrokenAlarm, means: 'no data arrives from the primary' },
+  'probe-ran': { nameOf: names.probeRanAlarm, means: 'health checks are not completing' },
+  'primary-down': {
+    nameOf: names.primaryDownAlarm,
+    means: 'replication has stopped and test writes are not succeeding',
+  },
+  'replication-broken': { nameOf: names.replicationBrokenAlarm, means: 'replication from the primary has stopped' },
 } as const;
 export type PagingAlarm = keyof typeof pagingAlarms;
 
-/** Never rejects, and takes at most `--timeout`. */
+/** Never rejects, and returns within `--timeout`. */
 export const readPaged = async (session: Session, region: Region, name: string): Promise<Paged> => {
   const all = (Object.keys(pagingAlarms) as PagingAlarm[]).map((alarm) => ({
     alarm,

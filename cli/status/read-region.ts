@@ -19,17 +19,17 @@ import { automationKnown, type Known } from '../operator/switch-text.ts';
 import type { Session } from '../session.ts';
 import { type Paged, readPaged } from './read-paged.ts';
 
-/** What one Region says about who can write. */
+/** One Region's report on write availability. */
 interface Report extends RegionReport {
   readonly deployed?: CallResult<Deployed>;
 }
 
-/** The state of a datastore as one Region reports it. Each part can fail separately. */
+/** A datastore's state as reported by one Region. Each read can fail independently. */
 export interface RegionReading extends Report, Paged {
   readonly automation: Known;
   readonly switch?: Parameter | undefined;
   readonly acknowledged?: CallResult<Parameter | undefined>;
-  /** AWS's metric GlobalDatastoreReplicationLag, in seconds. */
+  /** The AWS GlobalDatastoreReplicationLag metric, in seconds. */
   readonly lag: CallResult<number | undefined>;
 }
 
@@ -39,7 +39,7 @@ interface DatastoreIn {
   readonly datastore: Datastore;
 }
 
-/** Reads everything from one Region at once. Changes nothing, never rejects, and takes at most `--timeout`. */
+/** Reads all state from one Region concurrently. Read-only, never rejects, and returns within `--timeout`. */
 export const readRegion = async (session: Session, subject: DatastoreIn): Promise<RegionReading> => {
   const { region, name, datastore } = subject;
   const read = (parameter: string) => session.inTime(region, parameters(session.world(region)).read(region, parameter));
@@ -55,7 +55,7 @@ export const readRegion = async (session: Session, subject: DatastoreIn): Promis
   return { ...report, ...paged, automation, switch: valueIfAnswered(flag), acknowledged, lag };
 };
 
-/** The part of `readRegion` that shows who can write. `inTime` limits the time of each call. */
+/** The subset of `readRegion` that determines write availability. `inTime` applies a timeout to each call. */
 export const readReport = async (
   session: Session,
   { region, name, datastore, inTime = session.inTime }: DatastoreIn & Partial<Pick<Session, 'inTime'>>,
@@ -75,19 +75,21 @@ export const readReport = async (
   return { region, group, published, deployed, probe, incident };
 };
 
-/** A value with a stranger's host says nothing about the datastore, and no advice may repeat that host. */
+/**
+ * A parameter that points to an unknown host says nothing about the datastore, and advice must never repeat that host.
+ */
 const unlessEdited = (published: PublishedResult, reported: ReconcileMemory['reported']): PublishedResult => {
   const parameter = valueIfAnswered(published);
   return parameter && hasOtherEndpoints(parameter, reported) ? refuted(parameter) : published;
 };
 
-/** The datastore with its deployed profile, which decides how old a check may be. Pure. */
+/** Returns the datastore with its deployed profile, which determines the maximum age of a check. Pure. */
 export const asDeployed = (inFile: Datastore, reports: readonly Report[]): Datastore => {
   const [profile = inFile.profile] = reports.flatMap(({ deployed }) => valueIfAnswered(deployed)?.profile ?? []);
   return { ...inFile, profile };
 };
 
-/** The role that a Region says it has. */
+/** The role that a Region reports for itself. */
 export const roleOf = ({ region, group }: RegionReading) =>
   valueIfAnswered(group)?.members.find((member) => member.region === region)?.role;
 
@@ -104,7 +106,7 @@ const readLag = async (
 
 type Read = CallResult<unknown>;
 
-/** Whether neither ElastiCache nor Parameter Store answers in a Region of a datastore or cache. Pure. */
+/** Whether both ElastiCache and Parameter Store are unreachable in a Region of a datastore or cache. Pure. */
 export const isSilent = (
   read: Record<'published', Read> & (Record<'group', Read> | Record<'cluster', Read>),
 ): boolean => ('group' in read ? read.group : read.cluster).outcome === 'dark' && read.published.outcome === 'dark';

@@ -17,25 +17,25 @@ import { type RunningGameDay, readGameDay } from '../under-way/game-day.ts';
 import { asDeployed, type RegionReading, readRegion } from './read-region.ts';
 import { storedVerdict } from './stored-verdict.ts';
 
-/** The state of a datastore as all its Regions report it. */
+/** A datastore's state as reported by all of its Regions. */
 export interface Status {
   readonly name: string;
   readonly datastore: Datastore;
   readonly readAt: number;
   readonly availability: Availability;
   readonly regions: readonly RegionReading[];
-  /** The host to which the DNS record points. Absent if no record is configured. */
+  /** The host that the DNS record points to. Absent if no DNS record is configured. */
   readonly record?: CallResult<string | undefined>;
   readonly flag?: FlagReading | undefined;
   readonly gameDay?: RunningGameDay | undefined;
-  /** The client alarms that were seen in ALARM. A test write may pass while applications are locked out. */
+  /** The client alarms that are in the ALARM state. A test write can succeed while applications are locked out. */
   readonly firing?: Datastore['clientAlarms'];
   readonly services?: readonly PlacedState[];
-  /** The last change of the primary in the journals, or the Region that noted it but does not answer. */
+  /** The last primary change in the journals, or the Region that recorded it if that Region is not responding. */
   readonly lastChange: Intent | { readonly unreadIn: Region } | undefined;
 }
 
-/** Reads the datastore from all its Regions at once. Changes nothing, and never rejects. */
+/** Reads a datastore's state from all of its Regions concurrently. Read-only, and never rejects. */
 export const readStatus = async (session: Session, name: string, inFile: Datastore): Promise<Status> => {
   const { dns, replicationGroups } = inFile;
   const members = Object.keys(replicationGroups);
@@ -83,7 +83,7 @@ const lastChangeIn = (regions: readonly RegionReading[]): Status['lastChange'] =
   return isUnread ? { unreadIn: published.region } : noted;
 };
 
-/** The Region whose published endpoint has this host. */
+/** Finds the Region whose published endpoint has this host. */
 export const regionBehind = (host: string | undefined, regions: readonly RegionReading[]): string | undefined =>
   regions.flatMap(({ published }) => valueIfAnswered(published) ?? []).find((parameter) => isHostOf(parameter, host))
     ?.primaryRegion;

@@ -17,8 +17,8 @@ import { readStatus, type Status } from './read-status.ts';
 import { statusLines } from './status-lines.ts';
 
 /**
- * Returns a function that reads and prints the state of one datastore, or of all. Its result is the exit status: 1 if
- * any clients cannot write, or if that is not known.
+ * Returns a function that reads and prints the status of one datastore or of all datastores. That function returns the
+ * exit status, which is 1 if any clients cannot write or if write availability is unknown.
  */
 export const showStatus = async (
   connection: Connection & { readonly watch?: true },
@@ -56,7 +56,7 @@ const linesFor = ({ datastores, caches }: Readings, session: Session): readonly 
 
 const isWell = (status: Status): boolean => canAllWrite(status) && doAllFollow(status.services);
 
-/** Why something was not read. A Region that does not answer needs no more words than its row has. */
+/** Explains the failed reads. An unreachable Region is omitted, because its row already shows that. */
 const failuresIn = ({ place }: Session, { regions, record, flag }: Status): readonly string[] => [
   ...regions.flatMap(({ region, group, published, deployed, probe, incident, lag, alarms }) =>
     refusalsAmong([group, published, deployed, probe, incident, lag, alarms], place(region)),
@@ -65,7 +65,7 @@ const failuresIn = ({ place }: Session, { regions, record, flag }: Status): read
   ...(flag ? refusalsAmong([flag.isRaised], place(flag.refuge)) : []),
 ];
 
-/** The state of a datastore for programs. */
+/** Builds a datastore's status as JSON. */
 const statusData = (status: Status) => {
   const { name, availability, regions, record, lastChange, readAt } = status;
   return {

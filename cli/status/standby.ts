@@ -8,8 +8,9 @@ import { type RegionReading, roleOf } from './read-region.ts';
 import type { Status } from './read-status.ts';
 
 /**
- * The Region that would take over, as its own page would name it: the first of the preference among the fittest
- * secondaries. A Region that is leaving counts only if no other secondary was read. Pure.
+ * Finds the Region that would take over, matching what that Region's page would report: the most preferred of the
+ * healthiest secondaries. A Region that is leaving the Global Datastore is considered only if no other secondary could
+ * be read. Pure.
  */
 export const standbyIn = (status: Status): Pick<Facts, 'standby' | 'leaving'> => {
   const { preference } = status.datastore;
@@ -26,14 +27,17 @@ export const standbyIn = (status: Status): Pick<Facts, 'standby' | 'leaving'> =>
   return { standby: { region: chosen.region, isDown: working.length === 0, after }, leaving: undefined };
 };
 
-/** People take the cluster out of its Global Datastore, or have done so. No run will publish it, and clients use another one. */
+/**
+ * Whether an operator is removing the cluster from its Global Datastore or has already done so. No run will publish it,
+ * and clients use a different cluster.
+ */
 const isLeaving = (reading: RegionReading, { datastore, regions }: Status): boolean => {
   const { region: here, group, incident } = reading;
   const lead = highestPublishedIn(regions);
   if (lead?.separated || lead?.primaryRegion === here) return false;
   if (valueIfAnswered(incident)?.intent?.separateCalledAt) return false;
   const view = valueIfAnswered(group);
-  // The Region of a cluster that has left may not find the Global Datastore any more.
+  // After a cluster has left, its Region may no longer be able to find the Global Datastore.
   if (!view) return hasFound(reading, 'NotAMember');
   return (memberIn(view, { here, datastore })?.status ?? 'disassociating') === 'disassociating';
 };
@@ -41,11 +45,14 @@ const isLeaving = (reading: RegionReading, { datastore, regions }: Status): bool
 const hasFound = ({ memory }: RegionReading, problem: string): boolean =>
   (valueIfAnswered(memory)?.standing ?? []).some(({ reason, firstSeenAt }) => reason === problem && firstSeenAt);
 
-/** A Region notes what keeps it from taking over. In an outage, the next one in the preference has a copy of that note. */
+/**
+ * Whether a Region has recorded that it cannot take over. During an outage, the next Region in `preference` has a copy
+ * of that record.
+ */
 const isUnable = (region: Region, { regions, readAt: now }: Status): boolean =>
   regions.some(({ memory }) => lastingInability(valueIfAnswered(memory), { region, now }) !== undefined);
 
-/** The Region that should take over first, if gdf could not read it, and nothing is known against it. */
+/** Returns the most preferred Region if gdf could not read it and nothing is known to disqualify it. */
 const preferredUnread = (status: Status): Region | undefined => {
   const { datastore, regions } = status;
   const preferred = preferredTarget({

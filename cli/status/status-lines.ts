@@ -25,14 +25,14 @@ import { type Hints, todoOf } from './todo.ts';
 
 type Row = readonly Piece[];
 
-/** The state of a datastore for people: who can write, what to do, and one line for each Region. Pure. */
+/** Formats a datastore's status: write availability, recommended actions, and one line per Region. Pure. */
 export const statusLines = (status: Status, hints: Hints): readonly Line[] => [
   ...leadLines(status.name, leadOfStatus(status, hints), hints.config),
   ...detailLines(status, hints),
   ...serviceLines(status.services),
 ];
 
-/** What lies between the first lines and the services. The overview repeats whatever is styled as a warning. Pure. */
+/** The lines between the headline and the services. The overview repeats any text that is styled as a warning. Pure. */
 export const detailLines = (status: Status, hints: Hints): readonly Line[] => [
   ...[...onGameDay(status), ...onPrimaries(status), ...onDeployment(status)].map((text) => indented(warning(text))),
   '',
@@ -52,7 +52,7 @@ export const detailLines = (status: Status, hints: Hints): readonly Line[] => [
   ]).map(indented),
 ];
 
-/** The first lines. Pure. */
+/** Builds the headline of a datastore's status. Pure. */
 export const leadOfStatus = (status: Status, hints: Hints): Lead => {
   const inUse = highestPublishedIn(status.regions)?.primaryRegion;
   const found = { clients: verdictOf(status), todos: [todoOf(status, hints) ?? []].flat() };
@@ -70,26 +70,28 @@ const onPrimaries = (status: Status): readonly string[] => {
   const ahead = primaries.find((region) => !shown.includes(region));
   if (ahead)
     return [
-      `${ahead} is promoted, and ElastiCache does not show the new roles yet. Other Regions update their parameters when it does.`,
+      `${ahead} has been promoted, but ElastiCache does not report the new roles yet. The other Regions will update their parameters when it does.`,
     ];
   const behind = shown.find((region) => !primaries.includes(region));
-  if (behind) return [`ElastiCache in ${behind} does not show the switchover yet. That is normal for some seconds.`];
+  if (behind) return [`ElastiCache in ${behind} does not report the switchover yet. This is normal for a few seconds.`];
   return primaries.length < 2
     ? []
-    : [`${primaries.join(' and ')} each say that they are PRIMARY. Only the writes to one of them will be kept.`];
+    : [`${primaries.join(' and ')} each report themselves as PRIMARY. Only the writes to one of them will be kept.`];
 };
 
-/** How the file differs from what is deployed. */
+/** Describes how the local file differs from the deployed configuration. */
 const onDeployment = ({ name, datastore, regions }: Status): readonly string[] => {
   const where = (applies: (deployed: ReturnType<typeof deployedIn>) => boolean | undefined): readonly string[] =>
     regions.flatMap((reading) => (applies(deployedIn(reading)) ? reading.region : []));
   const missing = where((deployed) => deployed?.isMissing);
   if (missing.length > 0)
-    return [`${name} is in your configuration file, but not deployed in ${missing.join(' and ')}.`];
+    return [`${name} is in your configuration file but is not deployed in ${missing.join(' and ')}.`];
   const inFile = datastore.policy.automation;
   const otherMode = where((deployed) => deployed?.automation !== undefined && deployed.automation !== inFile);
   if (otherMode.length > 0)
-    return [`${onOtherConfiguration(otherMode)} The file has automation ${inFile}, but the deployed setting applies.`];
+    return [
+      `${onOtherConfiguration(otherMode)} The file sets automation to ${inFile}, but the deployed setting applies.`,
+    ];
   const other = where((deployed) => deployed?.isOther);
   return other.length > 0 ? [onOtherConfiguration(other)] : [];
 };
@@ -98,13 +100,13 @@ const deployedIn = ({ deployed }: RegionReading) => valueIfAnswered(deployed);
 
 const regionRow = (reading: RegionReading, status: Status): Row => {
   const { region } = reading;
-  if (isSilent(reading)) return [region, { text: 'does not answer', style: 'bad' }];
+  if (isSilent(reading)) return [region, { text: 'not responding', style: 'bad' }];
   const isReplica = roleOf(reading) === 'SECONDARY' && !primariesIn(status).includes(region);
   const lag = isReplica ? lagText(reading, status) : '';
   return [region, roleCell(reading, status), lag, parameterCell(reading, status), automationCell(reading)];
 };
 
-/** The cause of a failure is too long for a cell. It is explained below the table. */
+/** The cause of a failure is too long for a cell, so it is explained below the table. */
 const unread = (result: Exclude<CallResult<unknown>, { outcome: 'answered' }>): Piece =>
   warning(isDenial(result.code) ? 'not read: access denied' : 'not read');
 
@@ -114,7 +116,7 @@ const roleCell = (reading: RegionReading, status: Status): Piece => {
   const trueRole = primariesIn(status).includes(region) ? 'PRIMARY' : 'SECONDARY';
   if ((role === 'PRIMARY' || role === 'SECONDARY') && role !== trueRole) return warning(`${role}, outdated`);
   if (role !== undefined) return { text: role, style: role === 'PRIMARY' ? 'strong' : undefined };
-  // A cluster that left its Global Datastore may not find it any more.
+  // A cluster that has left its Global Datastore may no longer be able to find it.
   const isAlone = valueIfAnswered(published)?.separated && valueIfAnswered(published)?.primaryRegion === region;
   return group.outcome === 'answered' || isAlone ? warning('not a member') : unread(group);
 };
@@ -129,7 +131,7 @@ const parameterCell = ({ published }: RegionReading, { regions }: Status): Piece
 
 const automationCell = ({ automation: { automation } }: RegionReading): Piece => {
   if (automation === 'unknown') return warning('not read');
-  if (automation === 'unreadable') return warning('off, because the switch is not valid');
+  if (automation === 'unreadable') return warning('off, because the switch is invalid');
   return mayAct(automation) ? automation : warning(automation);
 };
 
@@ -141,9 +143,9 @@ const recordRow = ({ datastore: { dns }, record, regions }: Status): readonly Ro
   return [['DNS record', `${dns.record} points to ${record.value}${region ? ` (${region})` : ''}`]];
 };
 
-const flagRow = ({ flag }: Status): readonly Row[] => (flag ? [['flag', flagText(flag)]] : []);
+const flagRow = ({ flag }: Status): readonly Row[] => (flag ? [['takeover flag', flagText(flag)]] : []);
 
-/** Regions with the same switch share a row. */
+/** Regions with the same switch setting share a row. */
 const switchRows = ({ regions, readAt }: Status): readonly Row[] => {
   const switches = regions.flatMap(({ region, switch: parameter }) =>
     parameter ? { region, text: switchText(parameter, readAt) } : [],
@@ -157,7 +159,7 @@ const switchRows = ({ regions, readAt }: Status): readonly Row[] => {
 const changes: Readonly<Record<Intent['kind'], (change: Intent) => string>> = {
   promote: ({ from, to }) => `failover from ${from} to ${to}`,
   switchover: ({ from, to }) => `switchover from ${from} to ${to}`,
-  adopt: ({ to }) => `${to} was found to be the primary`,
+  adopt: ({ to }) => `${to} was detected as the primary`,
   first: ({ to }) => `${to} was published for the first time`,
 };
 
@@ -168,8 +170,8 @@ const changeText = ({ lastChange, regions, readAt }: Status): string => {
   const { calledAt, from, to, verifiedAt, publishedAt, refusedAt } = lastChange;
   const at = timeText(calledAt, readAt);
   if (isPromotion(lastChange) && verifiedAt === undefined && publishedAt === undefined) {
-    const end = refusedAt === undefined ? `no write has passed in ${to} since` : 'the call had no effect';
-    return `${at}: ElastiCache was asked to move the primary from ${from} to ${to}; ${end}`;
+    const end = refusedAt === undefined ? `no write has succeeded in ${to} since then` : 'the request had no effect';
+    return `${at}: requested that ElastiCache move the primary from ${from} to ${to}; ${end}`;
   }
   return `${at}: ${changes[lastChange.kind](lastChange)}${publishedAt === undefined ? '; not published yet' : ''}`;
 };
@@ -188,12 +190,12 @@ const problemRows = (status: Status, { config }: Hints): readonly Row[] =>
     ['', { text: whereToRead(config, section), style: 'dim' }],
   ]);
 
-/** Outages, runs and requests for approval that are in progress. */
+/** Lists the outages, runs and approval requests that are in progress. */
 const openRows = (status: Status): readonly Row[] =>
   status.regions.flatMap(({ region, incident }) => {
     const { availability, readAt } = status;
     const { claim, outage, gameDayPause, approval: last } = valueIfAnswered(incident) ?? {};
-    // The journal also notes an outage after a late check.
+    // The journal also records an outage after a delayed check.
     const isOutage = outage !== undefined && (outage.told.length > 0 || availability.state === 'unserved');
     const approval = incident.outcome === 'answered' && pendingQuestion(incident.value, readAt);
     const isLasting = isOutage && outage.servedSince === undefined;
@@ -204,13 +206,13 @@ const openRows = (status: Status): readonly Row[] =>
         ? [['run', `${claim.owner.split(':').at(-1)} in ${region}, since ${timeText(claim.since, readAt)}`]]
         : []),
       ...(approval
-        ? [['approval', `can be given until ${timeText(deadlineOf(approval, gameDayPause, readAt), readAt)}`]]
+        ? [['approval', `pending until ${timeText(deadlineOf(approval, gameDayPause, readAt), readAt)}`]]
         : []),
       ...(declinedAt ? [['approval', warning(`declined in ${region} at ${timeText(declinedAt, readAt)}`)]] : []),
     ];
   });
 
-/** `Reconcile` runs once a minute, so it notes the end of an outage some time after clients are served. */
+/** `Reconcile` runs once a minute, so it records the end of an outage some time after clients can write again. */
 const outageText = (
   { since, servedSince, servedBefore, downSince }: NonNullable<Incident['outage']>,
   { region, availability, readAt }: Pick<Status, 'availability' | 'readAt'> & { readonly region: string },
@@ -220,6 +222,6 @@ const outageText = (
   if (servedBefore && downSince)
     return `from ${begin} to ${timeText(servedBefore, readAt)}, seen in ${region}; a check failed again at ${timeText(downSince, readAt)}`;
   return availability.state === 'served'
-    ? `began ${begin}; ${region} has not noted its end yet`
+    ? `began ${begin}; ${region} has not recorded its end yet`
     : `since ${begin}, seen in ${region}`;
 };

@@ -19,9 +19,9 @@ interface Stored {
 }
 
 /**
- * Who can write, by what the Regions have stored. Pure.
+ * Evaluates write availability from the state that the Regions have stored. Pure.
  *
- * Invariant: while a Region pages "cannot write" and its own test writes do not pass, clients are not `served`.
+ * Invariant: while a Region is paging "cannot write" and its test writes are failing, clients are not `served`.
  */
 export const storedVerdict = (stored: Stored): Availability => {
   const { datastore, regions, readAt: now } = stored;
@@ -35,11 +35,13 @@ export const storedVerdict = (stored: Stored): Availability => {
   const outage = paged.find(({ verdict }) => verdict.state === 'unserved');
   if (checked.state === 'unknown') return outage?.verdict ?? checked;
   if (checked.isDoubtful) return (outage ?? paged[0])?.verdict ?? checked;
-  // A test write has passed, so only the clients in the Region that pages can be cut off.
+  // A test write has succeeded, so only the clients in the paging Region can be cut off.
   return outage && outage.region !== signs.primary ? { ...checked, cutOff: outage.region } : checked;
 };
 
-/** The verdict of a Region's last pass on a paged outage. A pass also reads the witness and the client alarms. */
+/**
+ * Returns the result of a Region's last pass for a paged outage. A pass also reads the witness and the client alarms.
+ */
 const pagedVerdict = (
   reading: RegionReading,
   { datastore, readAt: now, primary }: Stored & { readonly primary: Region },
@@ -51,7 +53,7 @@ const pagedVerdict = (
   const { primaryRegion, promotedAt = '' } = valueIfAnswered(published) ?? {};
   const isOfOldPrimary = primaryRegion !== primary || promotedAt > outage.downSince;
   if (isOfOldPrimary || (check && hasWrittenTo(check, primary))) return undefined;
-  const detail = `${region} has seen no test write pass since ${timeOf(outage.downSince)}`;
+  const detail = `no test write from ${region} has succeeded since ${timeOf(outage.downSince)}`;
   const grave: Availability[] = [
     { state: 'unserved', detail },
     { state: 'unserved', detail, where: region },
@@ -61,14 +63,20 @@ const pagedVerdict = (
   return { region, verdict: verdict ?? { state: 'unknown', detail } };
 };
 
-/** Whether a game day pauses the primary that clients are led to. The checks notice that only some seconds later. */
+/**
+ * Whether a game day has paused the primary that clients are pointed to. The health checks detect this only a few
+ * seconds later.
+ */
 export const isPausedByGameDay = ({ regions, readAt }: Stored): boolean =>
   regions.some(({ incident }) => {
     const { gameDayPause: pause, intent } = valueIfAnswered(incident) ?? {};
     return pause !== undefined && isPausing(pause, readAt) && (intent?.publishedAt ?? '') < pause.since;
   });
 
-/** The successor that the published primary knows of, although no parameter that gdf can read names it. Pure. */
+/**
+ * Finds a successor that the published primary knows about but that does not appear in any parameter that gdf can read.
+ * Pure.
+ */
 export const unreadSuccessor = (regions: readonly RegionReading[]): Successor | undefined => {
   const lead = highestOf(regions.map(({ published }) => valueIfAnswered(published)));
   const readingOf = (name: string | undefined) => regions.find(({ region }) => region === name);

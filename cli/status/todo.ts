@@ -12,13 +12,13 @@ import { gdf } from '../programs.ts';
 import { factsOfStatus } from './facts.ts';
 import type { Status } from './read-status.ts';
 
-/** What a hint needs to be of use on this machine: the options of the command, and the address of the runbook. */
+/** The context that makes a hint usable on this machine: the command's options and the runbook URL. */
 export interface Hints {
   readonly flags: string;
   readonly config: Pick<Config, 'runbook'> & Deployment;
 }
 
-/** The next step, with what to type for it. Undefined if there is none. Pure. */
+/** Describes the next step, including its command. Undefined if no action is needed. Pure. */
 export const todoOf = (status: Status, hints: Hints): string | undefined => {
   const step = nextStep(factsOfStatus(status));
   const words = todoFor(step);
@@ -32,27 +32,27 @@ const howTo = (step: Step, { name, flags, config }: Hints & { readonly name: str
     case 'LookAgain':
       return lookAgain(`status ${name}`, flags);
     case 'Answer':
-      return `To answer it: ${typed('approve')}`;
+      return `To respond: ${typed('approve')}`;
     case 'AnswerThoughServed':
       return `To decline: ${typed('approve', ` --region ${step.region} --decline --reason '${unexplained}'`)}`;
     case 'ChooseRequest':
-      return `To answer: ${typed('approve', ' --region REGION')}`;
+      return `To respond: ${typed('approve', ' --region REGION')}`;
     case 'AwaitPublication':
     case 'AwaitChecks':
     case 'AwaitChange':
     case 'AwaitPromotion':
     case 'FollowRun':
     case 'FollowGameDay':
-      return `To follow it: ${typed('status', ' --watch')}`;
+      return `To watch it: ${typed('status', ' --watch')}`;
     case 'Publish':
-      return `To do that: ${typed('failover', ` --region ${step.region}`)}`;
+      return `To publish it: ${typed('failover', ` --region ${step.region}`)}`;
     case 'FailOver':
     case 'FailOverIfLost':
       return `To see what a failover would do: ${typed('plan', ` --region ${step.region}`)}`;
     case 'WatchObstacle':
       return `To see the cause: ${typed('ready')}`;
     case 'Resume':
-      return `To end that: ${typed('resume')}`;
+      return `To resume: ${typed('resume')}`;
     case 'EndCooldown':
       return `To end the cooldown: ${typed('acknowledge')}`;
     case 'CorrectLogin':

@@ -7,14 +7,17 @@ import type { CallResult } from '../../functions/ports.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
 import type { Session } from '../session.ts';
 
-/** The flag of `dns.takeover`. gdf reads it in S3, because a laptop seldom resolves a private zone. */
+/**
+ * The takeover flag for `dns.takeover`. gdf reads it from S3, because a laptop usually cannot resolve a private hosted
+ * zone.
+ */
 export interface FlagReading {
   readonly name: string;
   readonly refuge: Region;
   readonly isRaised: CallResult<boolean>;
 }
 
-/** Undefined without `dns.takeover`. Changes nothing, and never rejects. */
+/** Returns undefined if `dns.takeover` is not configured. Read-only, and never rejects. */
 export const readFlag = async (
   session: Session,
   name: string,
@@ -26,14 +29,15 @@ export const readFlag = async (
   return { name: takeover.name, refuge: takeover.region, isRaised: await session.inTime(takeover.region, read) };
 };
 
-/** Whether a group of clients reaches the primary. */
+/** Whether a group of clients can reach the primary. */
 export interface Reach extends Pick<Availability, 'state'> {
   readonly why?: string;
 }
 
 /**
- * What must be said of the clients of the name, given what is wrong with the DNS record. Undefined if they follow a
- * record that is right. The health checkers get no flag from a dark Region either. Pure.
+ * Evaluates the clients that use the takeover name, given the state of the DNS record. Undefined if they resolve
+ * through a DNS record that is correct. If the takeover Region is unreachable, the Route 53 health checkers cannot see
+ * its flag either. Pure.
  */
 export const ofTakeover = (
   flag: FlagReading | undefined,
@@ -43,16 +47,16 @@ export const ofTakeover = (
   const { refuge, isRaised } = flag;
   if (isRaised.outcome === 'answered' && isRaised.value)
     return refuge === lead
-      ? record && { state: 'served', why: 'the flag points them there' }
-      : { state: 'unserved', why: `the flag points them to ${refuge}` };
+      ? record && { state: 'served', why: 'the takeover flag points them there' }
+      : { state: 'unserved', why: `the takeover flag points them to ${refuge}` };
   if (isRaised.outcome === 'answered' || (isRaised.outcome === 'dark' && refuge !== lead))
-    return record && { state: record.state, why: 'they follow that record' };
+    return record && { state: record.state, why: 'they resolve through that DNS record' };
   if (refuge === lead && !record) return undefined;
-  return { state: 'unknown', why: 'the flag could not be read' };
+  return { state: 'unknown', why: 'the takeover flag could not be read' };
 };
 
-/** The flag in a few words. Pure. */
+/** Describes the takeover flag briefly. Pure. */
 export const flagText = ({ name, refuge, isRaised }: FlagReading): string => {
   if (isRaised.outcome !== 'answered') return `not read in ${refuge}`;
-  return isRaised.value ? `raised: ${name} points to ${refuge}` : `not raised: ${name} follows the DNS record`;
+  return isRaised.value ? `raised: ${name} points to ${refuge}` : `not raised: ${name} resolves through the DNS record`;
 };

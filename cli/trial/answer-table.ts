@@ -6,38 +6,38 @@ type Unknowns = {
   readonly [Key in keyof Answers]: readonly [question: string, assumed: NonNullable<Answers[Key]>];
 };
 
-/** What AWS does not document, and what the sandbox assumes. docs/trial.md says why each matters. */
+/** Undocumented AWS behaviour and the sandbox's assumption about it. docs/trial.md explains why each item matters. */
 const unknowns: Unknowns = {
-  promotionGranted: ['IAM grants our promotion call', 'both ways'],
-  pauseIsProven: ['a pause of writes can be proven', true],
+  promotionGranted: ['IAM allows the promotion call', 'both ways'],
+  pauseIsProven: ['a write pause can be verified', true],
   pausedNodeStays: ['ElastiCache keeps a paused node', true],
   oldNodesGoOn: ["the old primary's nodes keep running", true],
   secondaryRole: ['the role that a secondary reports', 'replica'],
-  clusterSecondaryReads: ['a secondary in cluster mode answers reads', true],
+  clusterSecondaryReads: ['a secondary in cluster mode serves reads', true],
   pauseStopsReplication: ['a paused secondary stops replicating', true],
-  stoppedOffsetIsStill: ['its offset stands still then', true],
-  writableSeconds: ['from the call until writes are taken', assumedDelays.promotionWritable / 1000],
-  rolesShownSeconds: ['from the call until the API shows it', assumedDelays.promotionVisible / 1000],
-  otherRegionSeconds: ['until the other Region shows it too', assumedDelays.viewConvergence / 1000],
+  stoppedOffsetIsStill: ['its offset stops advancing too', true],
+  writableSeconds: ['from the call until writes are accepted', assumedDelays.promotionWritable / 1000],
+  rolesShownSeconds: ['from the call until the API reports it', assumedDelays.promotionVisible / 1000],
+  otherRegionSeconds: ['until the other Region reports it too', assumedDelays.viewConvergence / 1000],
   modifyingSeconds: ['the status stays modifying after that', assumedDelays.promotionSettled / 1000],
 };
 
 type Answer = Answers[keyof Answers];
 
 const textOf = (answer: Answer): string => {
-  if (answer === null) return 'not answered';
+  if (answer === null) return 'not observed';
   if (typeof answer === 'boolean') return answer ? 'yes' : 'no';
   return typeof answer === 'number' ? `${answer} s` : answer;
 };
 
-/** Times are seen by polling, so they are right to within some seconds. */
+/** Times are measured by polling, so they are accurate only to within a few seconds. */
 const differs = (answer: Answer, assumed: Answer): boolean => {
   if (typeof answer === 'number' && typeof assumed === 'number')
     return Math.abs(answer - assumed) > Math.max(10, assumed / 4);
   return answer !== null && answer !== 'one way' && answer !== assumed;
 };
 
-/** The table at the end of a trial. `who` has answered. Pure. */
+/** Builds the table at the end of a trial. `source` is the title of the results column. Pure. */
 export const answerTable = (answers: Answers, who: 'THIS ACCOUNT' | 'THIS SANDBOX'): readonly Line[] => {
   const rows = Object.entries(unknowns).map(([key, [question, assumed]]): readonly Piece[] => {
     const answer: Answer = Reflect.get(answers, key);
@@ -45,9 +45,9 @@ export const answerTable = (answers: Answers, who: 'THIS ACCOUNT' | 'THIS SANDBO
     return [question, { text: textOf(answer), style: answer === null ? 'dim' : undefined }, textOf(assumed), ...mark];
   });
   const dark: readonly Piece[] = [
-    'a promotion works while a Region is dark',
+    'a promotion works while a Region is unreachable',
     { text: textOf(null), style: 'dim' },
     'yes',
   ];
-  return table(['WHAT WAS NOT KNOWN', who, 'ASSUMED'], [...rows, dark]);
+  return table(['UNDOCUMENTED BEHAVIOUR', who, 'ASSUMED'], [...rows, dark]);
 };

@@ -7,20 +7,23 @@ import { deniedIn } from '../../functions/shared/denial.ts';
 import { errorMessage } from '../../functions/shared/errors.ts';
 import type { Sample } from './watch-group.ts';
 
-/** What a trial saw, however far it came. */
+/** The observations from a trial, even if it did not finish. */
 export interface Seen {
   readonly home: Region;
   readonly away: Region;
   /** The findings of the dry run. */
   readonly readiness: Outcome['readiness'];
-  /** The last state of each run that a game day started or caused, in their order. */
+  /** The last state of each run that a game day started or triggered, in order. */
   readonly runs: readonly RunState[];
   /** The result of `HoldOutage`. */
   readonly outage: Move | undefined;
   readonly samples: readonly Sample[];
 }
 
-/** What an account answered. Only numbers and fixed words, so that people can share it. Null: not answered. */
+/**
+ * The results for an account. They contain only numbers and fixed words, so that they are safe to share. Null means not
+ * observed.
+ */
 export interface Answers {
   readonly promotionGranted: 'both ways' | 'one way' | 'no' | null;
   readonly pauseIsProven: boolean | null;
@@ -36,7 +39,10 @@ export interface Answers {
   readonly modifyingSeconds: number | null;
 }
 
-/** Each answer rests on something that was seen. The absence of an error answers nothing. Pure. */
+/**
+ * Derives the results from the observations. Each result needs positive evidence, so the absence of an error proves
+ * nothing. Pure.
+ */
 export const answersOf = (seen: Seen): Answers => {
   const { runs, outage, readiness = [] } = seen;
   const fences = [...runs.map(lastFenceOf), outage?.held?.fence].flatMap((fence) => fence ?? []);
@@ -51,7 +57,7 @@ export const answersOf = (seen: Seen): Answers => {
     pausedNodeStays: unless('Replaced'),
     oldNodesGoOn: unless('Restarted'),
     secondaryRole: saysMaster ? 'master' : hasHeld ? 'replica' : null,
-    // A fence is raised only once its mark was read on every shard of the secondary.
+    // A fence is established only after its marker has been read on every shard of the secondary.
     clusterSecondaryReads: fences.some(({ at }) => at.cluster) || null,
     pauseStopsReplication: stoppedAtOffset !== undefined || (outage?.end === 'ReplicationWentOn' ? false : null),
     stoppedOffsetIsStill: isOffsetStill,
@@ -77,19 +83,21 @@ const grantOf = (runs: readonly RunState[]): Answers['promotionGranted'] => {
   return promoted.size === 1 ? 'one way' : 'both ways';
 };
 
-/** With two members, a run is done as soon as every shard takes writes. */
+/** With two members, a run is done as soon as every shard accepts writes. */
 const writableSeconds = ({ promotion, check }: RunState): number | null =>
   promotion && check?.visibleAt ? between(Date.parse(promotion.calledAt), Date.parse(check.visibleAt)) : null;
 
 const between = (from: number | undefined, to: number | undefined): number | null =>
   from === undefined || to === undefined ? null : Math.max(0, Math.round((to - from) / 1000));
 
-/** After a longer gap between two samples, as of a laptop that slept, the time of a change is not known. */
+/**
+ * If two samples are further apart than this, for example because a laptop was asleep, the time of a change is unknown.
+ */
 const maxGapMs = 10_000;
 
 type Times = Pick<Answers, 'rolesShownSeconds' | 'otherRegionSeconds' | 'modifyingSeconds'>;
 
-/** The times of the first promotion, as ElastiCache's API showed it. */
+/** Measures the first promotion as reported by the ElastiCache API. */
 const timesOf = ({ samples, home, away }: Seen): Times => {
   const first = (region: Region, holds: (sample: Sample) => boolean): number | undefined => {
     const own = samples.filter((each) => each.region === region);
@@ -99,7 +107,7 @@ const timesOf = ({ samples, home, away }: Seen): Times => {
   };
   const isMoved = ({ primary }: Sample): boolean => primary === away;
   const shownAt = first(away, isMoved);
-  // The group may still have been `modifying` when the trial began.
+  // The Global Datastore may still have been `modifying` when the trial started.
   const calmAt = samples.find(({ region, status }) => region === away && status !== 'modifying')?.at ?? 0;
   const calledAt = first(away, ({ status, at }) => status === 'modifying' && at > calmAt);
   const settledAt = first(away, (sample) => isMoved(sample) && sample.status !== 'modifying');

@@ -16,13 +16,14 @@ interface Wanted {
   readonly region: Region;
   readonly configured: Automation;
   readonly by: string;
-  /** How long the switch holds if gdf does not live to delete it. */
+  /** How long the switch remains in effect if gdf exits before deleting it. */
   readonly ms: number;
 }
 
 /**
- * Does `work` while automation in a Region asks people. With `auto`, the outage of a game day needs a client alarm, and
- * a test datastore has no clients. A switch that restricts automation already is left alone.
+ * Runs `work` while a Region's automation is set to require approval. With `auto`, a game day outage would need a
+ * client alarm, but a test datastore has no clients. An existing switch that already restricts automation is left
+ * unchanged.
  */
 export const whileAskingPeople = async <T>(session: Session, wanted: Wanted, work: () => Promise<T>): Promise<T> => {
   const { name, region, configured, by, ms } = wanted;
@@ -32,13 +33,13 @@ export const whileAskingPeople = async <T>(session: Session, wanted: Wanted, wor
   if (automationInForce(configured, { read: await read(), now: new Date() }).automation !== 'auto') return work();
   const until = new Date(Date.now() + ms).toISOString();
   const value = JSON.stringify({ automation: 'approve', reason: 'a trial', by, until });
-  const ending = `The switch in ${region} ends by itself at ${timeText(until, Date.now())}.`;
+  const ending = `The automation switch in ${region} expires at ${timeText(until, Date.now())}.`;
   await changed(session.place(region), ending, () => port.write(Name, value));
-  terminal.say(`Automation in ${region} is approve for this outage. ${ending}`);
+  terminal.say(`Automation in ${region} is set to approve for this outage. ${ending}`);
   try {
     return await work();
   } finally {
-    // Somebody may have paused automation meanwhile.
+    // Someone may have paused automation in the meantime.
     if (valueIfAnswered(await read())?.value === value)
       await askInTime(session, region, () =>
         session.connect(SSMClient, region).send(new DeleteParameterCommand({ Name })),

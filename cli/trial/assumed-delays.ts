@@ -1,8 +1,11 @@
 /**
- * How long a promotion is assumed to take, in milliseconds. The trial compares an account with these delays, and the
- * sandbox plays them. AWS documents none of them. Writable: under a minute (AWS disaster recovery workshop). Visible: one
- * to two minutes (observed by users). Settled: some minutes in one live drill, so the number is a guess
- * (https://github.com/ramirezh84/fo-orchestrator/pull/95). The convergence is a guess too.
+ * The assumed durations of a promotion, in milliseconds. The trial compares an account with these delays, and the
+ * sandbox simulates them. AWS does not document any of them.
+ * - Writable: under a minute (AWS disaster recovery workshop).
+ * - Visible: one to two minutes (observed by users).
+ * - Settled: a few minutes in one live drill, so the number is a guess
+ *   (https://github.com/ramirezh84/fo-orchestrator/pull/95).
+ * - View convergence: also a guess.
  */
 export const assumedDelays = {
   promotionWritable: 40_000,

@@ -22,7 +22,7 @@ interface Options extends ChangeOptions {
   readonly by?: string | undefined;
 }
 
-/** Plays both kinds of game day, and reports what they showed about AWS. Returns the exit status. */
+/** Runs both kinds of game day and reports what they revealed about AWS. Returns the exit status. */
 export const runTrial = async (options: Options, typed: string): Promise<number> => {
   if (!options.dryRun) checkAnswerable(options.yes);
   const file = writable(options.to);
@@ -33,10 +33,10 @@ export const runTrial = async (options: Options, typed: string): Promise<number>
   if (options.dryRun) {
     const isReady = await checkFirst(trial, findings);
     if (options.output === 'json') terminal.printData({ isReady });
-    else terminal.print('', isReady ? 'The trial would go on. Nothing changed.' : 'The trial would end here.');
+    else terminal.print('', isReady ? 'The trial would proceed. Nothing changed.' : 'The trial would stop here.');
     return isReady ? 0 : 1;
   }
-  if (!options.yes) await confirm(`Only continue if ${name} can do without writes for these times.`, name);
+  if (!options.yes) await confirm(`Continue only if ${name} can tolerate these write pauses.`, name);
 
   const watch = watchGroup(session, { id: datastore.globalReplicationGroupId, regions: [home, away] });
   try {
@@ -56,14 +56,14 @@ const openTrial = async (options: Options, typed: string): Promise<Trial> => {
   const [home, away] = [datastore.gameDays?.home, awayOf(datastore)];
   if (home === undefined || away === undefined)
     throw new UsageError(
-      `${name} has no gameDays in your configuration file: add them with an outageLimit, and deploy`,
+      `${name} does not have gameDays in your configuration file: add the setting with an outageLimit and deploy`,
     );
   const limit = await outageLimitOf(session, { name, datastore, region: away });
   const by = options.dryRun ? (options.by ?? '') : await personNamed(options.by);
   return { session, name, datastore, home, away, limit, by, yes: options.yes };
 };
 
-/** The file is written after 20 minutes, so a wrong name is refused first. */
+/** The file is written only after 20 minutes, so an invalid path is rejected up front. */
 const writable = (named: string): string => {
   const file = resolve(named);
   try {
@@ -72,7 +72,9 @@ const writable = (named: string): string => {
     accessSync(found ? file : dirname(file), constants.W_OK);
     return file;
   } catch (cause) {
-    throw new UsageError(`${file} cannot be written (${Object(cause).code}): name another file with --to`, { cause });
+    throw new UsageError(`${file} cannot be written (${Object(cause).code}): specify a different file with --to`, {
+      cause,
+    });
   }
 };
 
@@ -81,7 +83,7 @@ const warningLines = ({ name, home, away, limit, datastore: { policy } }: Trial)
   'It takes about 20 minutes, and writes pause four times:',
   '  three times for a promotion, which can take a minute or two',
   `  once for an outage of ${policy.persistence} to ${limit} s, and the promotion after it`,
-  { text: 'Stopping the execution of a game day can lose writes. Ctrl-C stops only gdf.', style: 'warn' },
+  { text: 'Stopping a game day execution can lose writes. Ctrl-C stops only gdf.', style: 'warn' },
 ];
 
 type Result = { readonly answers: ReturnType<typeof answersOf> } & Findings['verdicts'];
@@ -107,19 +109,19 @@ const report = (
       ...answerTable(answers, isSandbox ? 'THIS SANDBOX' : 'THIS ACCOUNT'),
     );
   if (existsSync(file) && Object.values(answers).every((answer) => answer === null))
-    terminal.say('', `Nothing was answered, so ${file} stays as it was.`);
+    terminal.say('', `The trial did not produce any results, so ${file} was not changed.`);
   else {
     writeFileSync(file, `${JSON.stringify(data, undefined, 2)}\n`);
-    terminal.say('', `Wrote ${file}. It has no account, name or host. Nothing was sent.`);
+    terminal.say('', `Wrote ${file}. It does not contain account IDs, names or hosts. Nothing was uploaded.`);
   }
   terminal.say(
     gameDayWithOutage === 'passed'
       ? { text: 'The trial passed.', style: 'good' }
-      : { text: 'The trial did not pass. It ended in the last step above.', style: 'warn' },
+      : { text: 'The trial did not pass. It stopped at the last step above.', style: 'warn' },
   );
 };
 
-/** Only these members, whatever a later release adds to its report. */
+/** Copies only these fields, so that anything that a later release adds to its report is not shared. */
 const sharedPartOf = ({ end, isLossless, ...phases }: OutageReport) => ({
   end,
   isLossless,

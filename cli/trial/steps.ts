@@ -19,7 +19,7 @@ import { terminal } from '../terminal.ts';
 import { whileAskingPeople } from './ask-people.ts';
 import type { watchGroup } from './watch-group.ts';
 
-/** The datastore of a trial, and the person who runs it. */
+/** The datastore under trial and the person who runs the trial. */
 export interface Trial {
   readonly session: Session;
   readonly name: string;
@@ -32,7 +32,7 @@ export interface Trial {
   readonly yes: true | undefined;
 }
 
-/** Each step adds what it has seen, so that a trial that fails can report the rest. */
+/** Each step adds its observations, so that a failed trial can still report partial results. */
 export interface Findings {
   readiness?: Outcome['readiness'];
   readonly runs: RunState[];
@@ -49,10 +49,10 @@ type Watch = ReturnType<typeof watchGroup>;
 const heading = (step: number, text: string): void =>
   terminal.say('', { text: `${step} of 4: ${text}`, style: 'strong' });
 
-/** The findings that a trial itself ends. */
+/** The findings that running the trial resolves. */
 const endedByTrial: readonly string[] = ['RehearsalOverdue', 'PromotionUntried'];
 
-/** Right after a deployment, `Reconcile` needs some passes until it has checked. */
+/** Right after a deployment, `Reconcile` needs a few passes to complete its first check. */
 const onceChecked = async (session: Session, named: Named, region: Region) => {
   const end = Date.now() + 3 * minuteMs;
   for (let isFirst = true; ; isFirst = false) {
@@ -63,10 +63,10 @@ const onceChecked = async (session: Session, named: Named, region: Region) => {
   }
 };
 
-/** The steps that change nothing. Returns whether a game day may follow. */
+/** Runs the read-only steps. Returns whether a game day can follow. */
 export const checkFirst = async (trial: Trial, findings: Findings): Promise<boolean> => {
   const { session, name, datastore, home, away } = trial;
-  heading(1, 'whether a failover would work');
+  heading(1, 'readiness for a failover');
   const all = await Promise.all([home, away].map((region) => onceChecked(session, [name, datastore], region)));
   for (const { findings: found, ...rest } of all)
     terminal.say(
@@ -74,7 +74,7 @@ export const checkFirst = async (trial: Trial, findings: Findings): Promise<bool
     );
   if (!all.every((each) => isReady(each, Date.now()))) return false;
 
-  heading(2, 'a dry run of a switchover');
+  heading(2, 'a switchover dry run');
   const request = { datastore: name, mode: 'switchover', dryRun: true };
   const { result, page, output, state } = await runWorkflow(session, {
     workflow: failoverWorkflow,
@@ -84,12 +84,12 @@ export const checkFirst = async (trial: Trial, findings: Findings): Promise<bool
   findings.readiness = knownParts(Outcome, output)?.readiness;
   if (result === 'done') return true;
   const isEmpty = knownParts(RunState, state)?.assessment?.evidence.target.faultCodes?.includes('NoKeys');
-  const empty = `No run promotes an empty cache. Write one key to each shard of ${name} in ${home}, and start the trial again.`;
+  const empty = `An empty cache is never promoted. Write one key to each shard of ${name} in ${home}, and start the trial again.`;
   terminal.say('', ...(isEmpty ? [empty] : pageLines(page, session)));
   return false;
 };
 
-/** All steps of a trial, until one fails. */
+/** Runs the steps of a trial until one fails. */
 export const playGameDays = async (trial: Trial, { findings, watch }: { findings: Findings; watch: Watch }) => {
   const { session, name, datastore, away, limit, by, yes } = trial;
   await untilAvailable(session, watch);
@@ -117,7 +117,7 @@ interface Day {
   readonly request: Request;
 }
 
-/** A game day that is held pages people. So it is started only after a dry run has passed. */
+/** A held game day pages the on-call engineer, so a game day starts only after its dry run has passed. */
 const holdDay = async ({ session, name, away: region, by }: Trial, { findings, workflow, request }: Day) => {
   const plan = {
     workflow,
@@ -135,24 +135,24 @@ const holdDay = async ({ session, name, away: region, by }: Trial, { findings, w
   return { report, state: knownParts(GameDayState, ended.state) };
 };
 
-/** After a move, the Regions need up to a minute to agree. */
+/** After a switchover, the Regions need up to a minute to agree. */
 const untilItWouldBegin = async (session: Session, plan: Parameters<typeof runWorkflow>[1]): Promise<Ended> => {
   const workflow = { ...plan.workflow, detailOf: () => undefined };
   for (let attempt = 1; ; attempt++) {
     const rehearsed = await runWorkflow(session, { ...plan, workflow, request: { ...plan.request, dryRun: true } });
     if (rehearsed.result !== 'held' || attempt === 4) return rehearsed;
-    if (attempt === 1) terminal.say('The game day cannot begin yet. Trying again for a minute.');
+    if (attempt === 1) terminal.say('The game day cannot start yet. Retrying for one minute.');
     await pause(session, 20_000);
   }
 };
 
-/** As long as a game day waits for its move home. */
+/** The same time that a game day waits for its failback. */
 const maxModifyingMs = 15 * minuteMs;
 
-/** ElastiCache refuses a promotion until the last one has settled. */
+/** ElastiCache rejects a promotion until the previous one has settled. */
 const untilAvailable = async (session: Session, watch: Watch): Promise<void> => {
   const end = Date.now() + maxModifyingMs;
   await pause(session, 3000);
-  if (watch.isModifying()) terminal.say('Waiting until the Global Datastore is available again.');
+  if (watch.isModifying()) terminal.say('Waiting for the Global Datastore to become available again.');
   while (watch.isModifying() && Date.now() < end) await pause(session, 1000);
 };

@@ -5,7 +5,7 @@ import { onlyPrimary } from '../../functions/state/roles.ts';
 import { pause } from '../in-turns.ts';
 import type { Session } from '../session.ts';
 
-/** What ElastiCache's API in one Region said about the Global Datastore. `at` is by the clock of this machine. */
+/** The Global Datastore as reported by the ElastiCache API in one Region. `at` is based on the local clock. */
 export interface Sample {
   readonly at: number;
   readonly region: Region;
@@ -15,7 +15,7 @@ export interface Sample {
 
 const pollMs = 2000;
 
-/** Reads a Global Datastore in each Region, again and again, until `stop` is called. A failed read leaves no sample. */
+/** Polls a Global Datastore in each Region until `stop` is called. A failed read does not produce a sample. */
 export const watchGroup = (session: Session, { id, regions }: { id: string; regions: readonly Region[] }) => {
   const samples: Sample[] = [];
   let isStopped = false;
@@ -30,7 +30,7 @@ export const watchGroup = (session: Session, { id, regions }: { id: string; regi
   const watching = Promise.allSettled(regions.map(watchIn));
   return {
     samples: samples as readonly Sample[],
-    /** Whether the newest sample of any Region shows a change under way. */
+    /** Whether the latest sample from any Region shows a modification in progress. */
     isModifying: (): boolean =>
       regions.some((region) => samples.findLast((each) => each.region === region)?.status === 'modifying'),
     stop: async (): Promise<void> => {

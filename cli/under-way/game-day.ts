@@ -14,18 +14,23 @@ import { machineArn, statesIn } from '../runs/start-run.ts';
 import type { Session } from '../session.ts';
 import { type Line, timeText } from '../text.ts';
 
-/** A game day that will still move the primary. Between its moves it holds no claim, so the journal does not show it. */
+/**
+ * A game day that will still move the primary. It does not hold the lock between its switchovers, so it does not appear
+ * in the journal.
+ */
 export interface RunningGameDay {
   readonly execution: string;
-  /** Where the execution runs. */
+  /** The Region in which the execution runs. */
   readonly region: Region;
-  /** The Regions to which it has yet to move the primary, in order. The last one is home. */
+  /** The Regions that it will still move the primary to, in order. The last one is the home Region. */
   readonly movesTo: readonly Region[];
-  /** Set during the soak, when no writes are paused. */
+  /** Set during the soak period, when writes are not paused. */
   readonly soakEndsAt?: string | undefined;
 }
 
-/** The running game day of a datastore, whoever started it. Never rejects, and takes at most `--timeout`. */
+/**
+ * Finds a datastore's running game day, regardless of who started it. Never rejects, and returns within `--timeout`.
+ */
 export const readGameDay = async (
   session: Session,
   [name, datastore]: Named,
@@ -37,23 +42,28 @@ export const readGameDay = async (
   );
 };
 
-/** What a running game day is about to do, in one sentence. Pure. */
+/** Describes in one sentence what a running game day will do next. Pure. */
 export const gameDayLine = ({ movesTo, soakEndsAt }: RunningGameDay, now: number): string => {
   const when = soakEndsAt === undefined ? '' : ` at about ${timeText(soakEndsAt, now)}`;
-  return `A game day is running, and plans to move the primary to ${movesTo.join(', then to ')}${when}.`;
+  return `A game day is running and plans to move the primary to ${movesTo.join(', then to ')}${when}.`;
 };
 
-/** What people must know before they move the primary by a switchover of their own. */
+/** The warnings to show before the user starts a manual switchover. */
 export const switchoverWarnings = async (session: Session, named: Named): Promise<readonly Line[]> => {
   const day = valueIfAnswered(await readGameDay(session, named));
   return day
-    ? [{ text: `${gameDayLine(day, Date.now())} Your switchover ends it without a pass.`, style: 'warn' }]
+    ? [
+        {
+          text: `${gameDayLine(day, Date.now())} If you switch over now, the game day will end without passing.`,
+          style: 'warn',
+        },
+      ]
     : [];
 };
 
 interface Running {
   readonly execution: string;
-  /** The input of its current state. In the first state, that is the request. */
+  /** The input of the execution's current state. In the first state, this is the request. */
   readonly state: unknown;
 }
 
@@ -71,7 +81,7 @@ const gameDayIn = (
 
 const inFlight = new WeakMap<Session, Map<Region, Promise<readonly Running[]>>>();
 
-/** Datastores that are read at the same time share one listing, because its quota is that of the whole account. */
+/** Datastores that are read concurrently share one list call, because its quota applies to the whole account. */
 const sharedRunsIn = (session: Session, region: Region): Promise<readonly Running[]> => {
   const reads = inFlight.get(session) ?? new Map<Region, Promise<readonly Running[]>>();
   const read =

@@ -8,10 +8,13 @@ import { primaryIn } from '../../functions/state/roles.ts';
 
 type Report = Pick<RegionReport, 'group' | 'incident' | 'published'>;
 
-/** ElastiCache's API may show nothing of a call for this long. */
+/** The ElastiCache API may not reflect a call for this long. */
 const unseenMs = 2 * minuteMs;
 
-/** The promotion, switchover or separation that ElastiCache was asked for, and that no parameter names yet. Pure. */
+/**
+ * Finds a promotion, switchover or separation that was requested from ElastiCache but does not appear in any parameter
+ * yet. Pure.
+ */
 export const unpublishedCall = (reports: readonly Report[], now: number): Intent | undefined => {
   const highest = highestEpoch(reports.map(({ published }) => valueIfAnswered(published)?.epoch));
   return reports
@@ -23,7 +26,7 @@ const openCallIn = ({ incident, group }: Report, now: number): Intent | undefine
   const { intent } = valueIfAnswered(incident) ?? {};
   if (!intent || !isPromotion(intent) || intent.publishedAt) return undefined;
   if (intent.separateCalledAt && !intent.separateRefusedAt) return intent;
-  // A call that had no effect stays in the journal until the next one.
+  // A call that had no effect remains in the journal until the next call.
   const isUnmoved = valueIfAnswered(group)?.status === 'available' && primaryIn(group) !== intent.to;
   return intent.refusedAt || (isUnmoved && now - Date.parse(intent.calledAt) > unseenMs) ? undefined : intent;
 };

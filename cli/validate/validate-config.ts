@@ -14,14 +14,17 @@ import { terminal } from '../terminal.ts';
 interface Findings {
   readonly synthesised: boolean;
   readonly problems: readonly string[];
-  /** Settings that are valid, but that not every way of deploying accepts, that page nobody, or that strand services. */
+  /**
+   * Settings that are valid but that some deployment methods reject, that do not page anyone, or that would strand
+   * services.
+   */
   readonly warnings: readonly string[];
   readonly notChecked: readonly string[];
 }
 
 /**
- * Checks the chosen configuration, and returns the exit status. Calls no AWS API. Throws `UsageError` if the options lead
- * to no configuration.
+ * Validates the selected configuration and returns the exit status. Does not call AWS. Throws `UsageError` if no
+ * configuration file is found.
  */
 export const validateConfig = async ({
   output,
@@ -32,21 +35,24 @@ export const validateConfig = async ({
   const found =
     config && mistakes.length === 0
       ? await checkStacks(config)
-      : { ...withoutStacks('Correct the mistakes first.'), problems: mistakes };
+      : { ...withoutStacks('Fix the errors first.'), problems: mistakes };
   const file = choice.config ?? configInFolder(choice.deployment);
   const valid = found.problems.length === 0;
   if (output === 'json') terminal.printData({ file, valid, ...found });
   else if (!valid) terminal.print(...found.problems.map((problem) => `${file}: ${problem}`));
   else
     terminal.print(
-      `${file} is valid${found.synthesised ? ', and its stacks synthesise' : ''}.`,
+      `${file} is valid${found.synthesised ? ', and its stacks synthesise successfully' : ''}.`,
       ...found.warnings.map((warning) => ({ text: `Warning: ${warning}`, style: 'warn' as const })),
       ...found.notChecked.map((what) => `Not checked: ${what}`),
     );
   return valid ? 0 : 1;
 };
 
-/** Other commands only warn of a repeated key. Here it is a mistake, because nobody reads a pipeline that passes. */
+/**
+ * Other commands only warn about a duplicate key. Here it is an error, because nobody reads the output of a pipeline
+ * that passes.
+ */
 const read = async (
   choice: ConfigChoice,
 ): Promise<{ readonly config?: Config; readonly mistakes: readonly string[] }> => {
@@ -63,7 +69,7 @@ const checkStacks = async (config: Config): Promise<Findings> => {
   const withoutIds = networksWithoutIds(config);
   const warnings = [...withoutIds, ...onPaging(config), ...onServices(config)];
   if (withoutIds.length > 0)
-    return { ...withoutStacks('Only your CDK app has their VPC, so run cdk synth there.'), warnings };
+    return { ...withoutStacks('Their VPC is defined only in your CDK app, so run cdk synth there.'), warnings };
   const missingCdk = await whyNot(loadCdk());
   if (missingCdk !== undefined) return { ...withoutStacks(capital(missingCdk)), warnings };
   const problem = await whyNot(synthesise(config));
@@ -75,7 +81,7 @@ const checkStacks = async (config: Config): Promise<Findings> => {
   };
 };
 
-/** A move that would help no listed service is better known before the outage. */
+/** Warns ahead of an outage if a cutover would not help any of the listed services. */
 const onServices = (config: Config): readonly string[] =>
   protectedCaches(config).flatMap(([name, cache]) =>
     Object.keys(cache.replicationGroups).flatMap((to) => {
@@ -102,10 +108,10 @@ const withoutStacks = (remedy: string): Findings => ({
   synthesised: false,
   problems: [],
   warnings: [],
-  notChecked: [`whether the stacks synthesise and fit AWS's size limits. ${remedy}`, theAccount],
+  notChecked: [`whether the stacks synthesise and fit within AWS size limits. ${remedy}`, theAccount],
 });
 
-/** Somebody may subscribe to the topic outside the configuration, so this is no mistake. */
+/** Only a warning, because the user may subscribe to the topic outside the configuration. */
 const onPaging = ({ pageTo, pager, chat }: Config): readonly string[] =>
   pageTo.length > 0 || pager || chat
     ? []
@@ -120,7 +126,7 @@ const networksWithoutIds = (config: Config): readonly string[] =>
         .filter(([, { vpc }]) => vpc === undefined)
         .map(
           ([region]) =>
-            `${kind}.${name}.network.${region}: has no ids, so ${gdf} export and addFailoverStacks refuse it. Add vpc, subnets and securityGroups, unless you pass a vpc to the construct.`,
+            `${kind}.${name}.network.${region}: has no IDs, so ${gdf} export and addFailoverStacks will reject it. Add vpc, subnets and securityGroups, unless you pass a vpc to the construct.`,
         ),
     ),
   );
