@@ -1,10 +1,10 @@
 import { defineConfig } from './functions/contract/define-config.ts';
 
 /**
- * What this checkout deploys. docs/configuration.md explains each setting, and so does your editor. After a change, run
- * `npx cdk deploy "failover-*"`.
+ * The configuration that this checkout deploys. Each setting is explained in docs/configuration.md and in your editor's
+ * tooltips. After a change, run `npx cdk deploy "failover-*"`.
  *
- * The values here are the demo that `script/drill` runs.
+ * These values define the demo that `script/drill` runs.
  */
 export default defineConfig({
   account: '111122223333',
@@ -35,7 +35,8 @@ export default defineConfig({
         zone: 'Z0SESSIONS0EXAMPLE',
         record: 'sessions.example.internal',
         ttl: 5,
-        // Clients use this name. It follows us-west-2 even while Route 53's control plane is lost with us-east-1.
+        // Clients use this name. It can fail over to us-west-2 even while the Route 53 control plane in us-east-1 is
+        // down.
         takeover: {
           name: 'sessions-ha.example.internal',
           region: 'us-west-2',
@@ -44,7 +45,7 @@ export default defineConfig({
       },
       clientAlarms: [{ region: 'eu-west-1', name: 'sessions-client-errors' }],
       preference: ['us-west-2', 'us-east-1'],
-      // These values keep the drill short. In your account, begin with { automation: 'approve' }.
+      // These values keep the drill short. In your account, start with { automation: 'approve' }.
       policy: { automation: 'auto', persistence: 20, lossLimit: 30, cooldown: 3600, poll: 1 },
       gameDays: { home: 'us-east-1', outageLimit: 240 },
       profile: 'fast',

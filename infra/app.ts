@@ -4,7 +4,7 @@ import { codeVersion } from './constructs/files.ts';
 import { bundleAhead } from './function-bundles.ts';
 import { onTooLarge, refuseLargeTemplates } from './not-synthesised.ts';
 
-/** The lines to print if the configuration is wrong, without a stack trace. Undefined for any other error. */
+/** Formats a configuration error without a stack trace. Undefined for any other error. */
 const wrongWithConfig = (error: unknown, config: Config | undefined): string | undefined => {
   if (error instanceof InvalidConfig)
     return error.problems.map((problem) => `failover.config.ts: ${problem}`).join('\n');
@@ -15,13 +15,13 @@ const wrongWithConfig = (error: unknown, config: Config | undefined): string | u
 let config: Config | undefined;
 try {
   config = (await import('../failover.config.ts')).default;
-  // esbuild runs in its own process while this one loads the CDK.
+  // esbuild runs in a separate process while this process loads the CDK.
   const [, { App }, { addFailoverStacks }] = await Promise.all([
     bundleAhead(codeVersion()),
     import('aws-cdk-lib'),
     import('./failover-stacks.ts'),
   ]);
-  // Validation is off to save time in an emergency. The tests validate the templates.
+  // Validation is disabled to save time in an emergency. The tests validate the templates.
   const app = new App({ builtinCloudFormationValidation: false });
   addFailoverStacks(app, config);
   refuseLargeTemplates(app.synth());

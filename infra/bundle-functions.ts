@@ -2,16 +2,16 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { build, type Metafile } from 'esbuild';
 
-/** Some dependencies still call `require`, which ES modules lack. */
+/** Some dependencies still call `require`, which is not available in ES modules. */
 export const requireForDependencies =
   "import{createRequire}from'node:module';const require=createRequire(import.meta.url);";
 
 const root = path.join(import.meta.dirname, '..');
 
 /**
- * The steps of the workflow `failover` and what starts or serves them, in groups that need much the same libraries.
- * esbuild writes a chunk for each set of handlers that share code, and each chunk adds to a cold start. So a group
- * shares no chunk with other handlers. The price is a copy of the libraries for each group.
+ * The handlers of the `failover` workflow and its supporting functions, grouped by the libraries that they need.
+ * esbuild writes a chunk for each set of handlers that share code, and every chunk slows a cold start. A group
+ * therefore does not share chunks with other handlers, at the cost of one copy of the libraries per group.
  */
 export const failoverGroups: readonly (readonly string[])[] = [
   ['touch-cache', 'fence-cache'],
@@ -23,8 +23,8 @@ export const failoverGroups: readonly (readonly string[])[] = [
 ];
 
 /**
- * Writes the code of the functions' zip: `index.mjs`, a module for each handler in `handlers/`, and what they share in
- * `chunks/`, including the AWS SDK. The same sources give the same files in any folder.
+ * Writes the contents of the functions' zip file: `index.mjs`, one module per handler in `handlers/`, and shared code,
+ * including the AWS SDK, in `chunks/`. The same sources produce identical files in any folder.
  */
 export const bundleFunctions = async (outdir: string): Promise<readonly Metafile[]> => {
   const others = readdirSync(path.join(root, 'functions/handlers'))
@@ -42,7 +42,7 @@ const bundleTogether = async (modules: readonly string[], outdir: string): Promi
     outExtension: { '.js': '.mjs' },
     splitting: true,
     chunkNames: 'chunks/[hash]',
-    // A chunk's hash covers the paths of its sources, so these must not depend on where the checkout is.
+    // A chunk's hash includes its source paths, so they must not depend on the location of the checkout.
     absWorkingDir: root,
     preserveSymlinks: true,
     bundle: true,
@@ -59,7 +59,7 @@ const bundleTogether = async (modules: readonly string[], outdir: string): Promi
   return metafile;
 };
 
-/** The synthesis is synchronous, so it runs this file as a process: `node infra/bundle-functions.ts <outdir>`. */
+/** Synthesis is synchronous, so it runs this file as a child process: `node infra/bundle-functions.ts <outdir>`. */
 if (import.meta.main) {
   const [outdir] = process.argv.slice(2);
   if (outdir === undefined) throw new Error('usage: bundle-functions.ts <outdir>');

@@ -12,8 +12,9 @@ import { GlobalDatastoreTakeover, refugesOf } from './global-datastore-takeover.
 import { GlobalDatastoreWitness } from './global-datastore-witness.ts';
 
 /**
- * One stack per member Region, the same in each, and a small one in the witness Region. Regions that keep backups get
- * another one for the copies, and a refuge of `dns.takeover` one for its names. No stack refers to another one. `scope` is an app or a stage.
+ * Adds an identical stack in each member Region and a small stack in the witness Region. Regions that store backups get
+ * an additional stack for the copies, and a `dns.takeover` Region gets one for its DNS names. The stacks do not
+ * reference each other. `scope` is an app or a stage.
  */
 export const addFailoverStacks = (scope: Construct, config: Config): readonly Stack[] => {
   const taken = config.regions
@@ -21,15 +22,16 @@ export const addFailoverStacks = (scope: Construct, config: Config): readonly St
     .find((id) => scope.node.tryFindChild(id));
   if (taken)
     throw new InvalidConfig([
-      `name: expected one that no other configuration has, because this app has ${taken} already`,
+      `name: expected a name that no other configuration uses, because this app already has ${taken}`,
     ]);
   const stackIn = (region: Region, what: { readonly name: string; readonly description: string }) =>
     new Stack(scope, `${prefixOf(config)}${what.name}-${region}`, {
       env: { account: config.account, region },
       description: what.description,
-      // CloudFormation passes a stack's tags on to all its resources.
+      // CloudFormation propagates a stack's tags to all of its resources.
       tags: untaggableIn(region).length > 0 ? undefined : config.tags,
-      // CloudFormation accepts 1 MB, and counts the indentation. With it, the promised number of datastores may not fit.
+      // CloudFormation's 1 MB limit includes indentation. With indentation, the documented number of datastores might
+      // not fit.
       suppressTemplateIndentation: true,
     });
 

@@ -7,13 +7,13 @@ import { bundleFunctions } from './bundle-functions.ts';
 const cache = path.join(import.meta.dirname, '../node_modules/.cache/global-datastore-failover');
 const bundler = path.join(import.meta.dirname, 'bundle-functions.ts');
 
-/** The cache folder for the current sources. Its name contains their hash, so changed sources get another folder. */
+/**
+ * The cache folder for the current sources. Its name includes their hash, so a source change results in a new folder.
+ */
 const folderOf = (codeVersion: string): string =>
   path.join(cache, hash('sha256', `${codeVersion}\n${readFileSync(bundler, 'utf8')}`).slice(0, 16));
 
-/**
- * Bundles the functions while the caller does something else. Does nothing if the current sources are bundled already.
- */
+/** Bundles the functions in the background. Does nothing if the current sources are already bundled. */
 export const bundleAhead = async (codeVersion: string): Promise<void> => {
   const folder = folderOf(codeVersion);
   if (existsSync(folder)) return;
@@ -22,7 +22,7 @@ export const bundleAhead = async (codeVersion: string): Promise<void> => {
   keep(fresh, folder);
 };
 
-/** The folder with the bundles of all functions. Creates them if necessary. */
+/** Returns the folder with all function bundles, creating them if necessary. */
 export const functionBundles = (codeVersion: string): string => {
   const folder = folderOf(codeVersion);
   if (existsSync(folder)) return folder;
@@ -41,14 +41,14 @@ const newFolder = (): string => {
 const hourMs = 3_600_000;
 
 /**
- * Renames a finished folder, and deletes others that are more than an hour old. Younger ones stay, because another
- * process may still use them.
+ * Moves a finished folder into place and deletes other folders that are more than an hour old. Newer folders are kept,
+ * because another process may still be using them.
  */
 const keep = (fresh: string, folder: string): void => {
   try {
     renameSync(fresh, folder);
   } catch (error) {
-    // Another process was faster.
+    // Another process finished first.
     if (!existsSync(folder)) throw error;
     rmSync(fresh, { recursive: true });
   }

@@ -39,48 +39,58 @@ import { Workflow } from './constructs/workflow.ts';
 export { GlobalDatastoreWitness } from './global-datastore-witness.ts';
 
 export interface GlobalDatastoreFailoverProps extends OwnNetworkProps, TopicProps {
-  /** What `defineConfig` returned: the same in every Region. */
+  /** The result of `defineConfig`. Use the same configuration in every Region. */
   readonly config: Config;
-  /** @default - that of the stack */
+  /** @default - the stack's Region */
   readonly region?: Region;
 }
 
-/** An alias for existing users, in which `region` is required. */
+/** An alias for backward compatibility, in which `region` is required. */
 export type GlobalDatastoreProps = Pick<Required<GlobalDatastoreFailoverProps>, 'config' | 'region'>;
 
 /**
- * Fails the configured Global Datastores over to the Region of its stack. Put one into a stack in every member Region:
- * each promotes only its own Region, and needs nothing of the other Regions.
+ * Fails the configured Global Datastores over to its stack's Region. Add one to a stack in every member Region. Each
+ * promotes only its own Region and does not depend on the other Regions.
  */
 export class GlobalDatastoreFailover extends Construct implements IConnectable {
-  /** The workflow `failover`, which people may also start by hand with `{"datastore": "<name>"}`. */
+  /** The `failover` workflow. Operators can also start it manually with `{"datastore": "<name>"}`. */
   readonly stateMachine: StateMachine;
-  /** The workflow `failover-approval`, with `approveInConsole`. Whoever may start it is an approver. */
+  /**
+   * The `failover-approval` workflow, if `approveInConsole` is enabled. Anyone with permission to start it can approve.
+   */
   readonly approval: StateMachine | undefined;
-  /** The workflow `game-day`, in the Region that takes over on the game days of some datastore. */
+  /** The `game-day` workflow, if this Region is a game day target. */
   readonly gameDay: StateMachine | undefined;
-  /** The workflows `backup` and `restore`, if this Region backs up or restores a cache of `backups`. */
+  /**
+   * The `backup` and `restore` workflows, if this Region backs up or restores a cache that is listed under `backups`.
+   */
   readonly backup: StateMachine | undefined;
   readonly restore: StateMachine | undefined;
-  /** The topic for all pages, as text. */
+  /** The topic that receives all pages as plain text. */
   readonly topic: ITopic;
-  /** The topic for a pager that reads CloudWatch's alarms, if there is one. It gets only what needs a person. */
+  /** The topic for a pager that accepts CloudWatch alarms, if configured. It receives only actionable alerts. */
   readonly pagerTopic: ITopic | undefined;
-  /** The topic for Slack or Teams through Amazon Q Developer, if there is one. */
+  /** The topic for Slack or Teams through Amazon Q Developer, if configured. */
   readonly chatTopic: ITopic | undefined;
-  /** The dashboard of this Region, if the configuration says `dashboard`. You may add widgets. */
+  /** This Region's dashboard, if `dashboard` is enabled. You can add widgets to it. */
   readonly dashboard: Dashboard | undefined;
-  /** The table with this Region's intentions and observations. It stays when the stack is deleted. */
+  /** The table with this Region's intent records and observed state. It is retained when the stack is deleted. */
   readonly journal: ITable;
-  /** Allows people to start runs, turn the switch and acknowledge a promotion. Attached to nobody. */
+  /**
+   * Allows operators to start runs, pause or resume automation, and acknowledge a promotion. Not attached to any
+   * principal.
+   */
   readonly operatorPolicy: IManagedPolicy;
   /**
-   * Allows people to answer requests for approval. Attached to nobody. Give it to other people than `operatorPolicy`.
+   * Allows approvers to respond to approval requests. Not attached to any principal. Attach it to different principals
+   * than `operatorPolicy`.
    */
   readonly approverPolicy: IManagedPolicy;
-  /** Allows people to read what `gdf` shows, and no backups. Attached to nobody. */
+  /** Grants read-only access for `gdf`, excluding backup contents. Not attached to any principal. */
   readonly readerPolicy: IManagedPolicy;
-  /** The functions in `vpc`, which must be able to connect to the caches. Empty if no `vpc` is given. */
+  /**
+   * The connections of the functions in `vpc`, which must be able to reach the caches. Empty if `vpc` is not specified.
+   */
   readonly connections: Connections;
 
   constructor(scope: Construct, id: string, props: GlobalDatastoreFailoverProps) {
@@ -122,7 +132,7 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     const { receiveAlarm } = new Triggers(this, 'Triggers', { context, allow, page });
     const probe = new Probe(this, 'Probe', { context, allow });
     const reconcile = new Reconcile(this, 'Reconcile', { context, allow });
-    // Without `TouchCache`, every check of a new datastore would fail and raise a false alarm.
+    // Without `TouchCache`, every check of a new datastore would fail and trigger a false alarm.
     for (const each of [probe, reconcile]) each.node.addDependency(...touchCaches);
     const operation = new OperationAlarms(this, 'Operation', {
       stateMachine,

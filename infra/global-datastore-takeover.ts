@@ -16,29 +16,30 @@ import { applyPlatformSettings } from './constructs/platform.ts';
 import { stackContext } from './constructs/stack-context.ts';
 
 export interface GlobalDatastoreTakeoverProps {
-  /** What `defineConfig` returned: the same in every Region. */
+  /** The result of `defineConfig`. Use the same configuration in every Region. */
   readonly config: Config;
-  /** @default - that of the stack */
+  /** @default - the stack's Region */
   readonly region?: Region;
 }
 
-/** The Regions that are the refuge of a datastore. */
+/** Lists the Regions that are the takeover Region of a datastore. */
 export const refugesOf = ({ datastores }: Config): readonly Region[] => [
   ...new Set(Object.values(datastores).flatMap((datastore) => takeoverOf(datastore)?.region ?? [])),
 ];
 
 /**
- * Clients use the names, and whoever gets the bucket's name can raise flags. So only the rollback of a first deployment
- * deletes them.
+ * Clients use the DNS names, and anyone who claims the bucket name could raise flags, so these resources are deleted
+ * only when a first deployment rolls back.
  */
 const retained = RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE;
 
 /**
- * The names of `dns.takeover` whose refuge is the Region of its stack, with their health checks and the bucket of their
- * flags. Give it a stack of its own: that stack needs Route 53's control plane, and the others must deploy without it.
+ * The `dns.takeover` names whose takeover Region is this stack's Region, with their health checks and the bucket for
+ * their flags. Put it in its own stack, because it depends on the Route 53 control plane and the other stacks must be
+ * deployable without it.
  */
 export class GlobalDatastoreTakeover extends Construct {
-  /** The flags. Whoever may write an object in it can lead clients to this Region. */
+  /** The bucket for the takeover flags. Anyone who can write an object to it can point clients to this Region. */
   readonly bucket: IBucket;
 
   constructor(scope: Construct, id: string, { config, region: named }: GlobalDatastoreTakeoverProps) {
@@ -50,7 +51,7 @@ export class GlobalDatastoreTakeover extends Construct {
     const bucketName = namesIn(config).flagBucket(region);
     this.bucket = flagBucket(this, bucketName);
 
-    // The global endpoint of S3 may answer with a redirect, which a health check takes for a raised flag.
+    // The global S3 endpoint may respond with a redirect, which a health check would interpret as a raised flag.
     const host = `${bucketName}.s3.${region}.amazonaws.com`;
     const { stem } = namesIn(config);
     const canaryCheck = flagCheck(this, 'CanaryCheck', { stem, host, flag: names.canaryFlag });
@@ -61,7 +62,8 @@ export class GlobalDatastoreTakeover extends Construct {
       const check = flagCheck(this, `Check-${flag}`, { stem, host, flag });
       const pair = failoverPair(this, `Name-${flag}`, { dns, takeover, check });
       for (const resource of [check, pair]) resource.applyRemovalPolicy(retained);
-      // `Reconcile` writes the canary flag once its name resolves, and a rollback cannot delete a bucket with an object.
+      // `Reconcile` writes the canary flag as soon as its name resolves, and a rollback cannot delete a bucket that is
+      // not empty.
       canaryCheck.node.addDependency(pair);
       const canary = { ...takeover, name: names.canaryRecord(takeover.name) };
       failoverPair(this, `Canary-${flag}`, { dns, takeover: canary, check: canaryCheck });
@@ -69,7 +71,7 @@ export class GlobalDatastoreTakeover extends Construct {
   }
 }
 
-/** Health checkers sign no request, so they can read neither a private object nor one that KMS encrypts. */
+/** Health checkers do not sign requests, so they cannot read private or KMS-encrypted objects. */
 const flagBucket = (scope: Construct, bucketName: string): Bucket => {
   const bucket = new Bucket(scope, 'Flags', {
     bucketName,
@@ -79,7 +81,7 @@ const flagBucket = (scope: Construct, bucketName: string): Bucket => {
     removalPolicy: retained,
   });
   withoutAccessLog(bucket);
-  // S3 does not count a policy as public that names ranges narrower than /8.
+  // S3 does not treat a policy as public if it is restricted to ranges narrower than /8.
   // https://docs.aws.amazon.com/AmazonS3/latest/userguide/access-control-block-public-access.html
   bucket.addToResourcePolicy(
     new PolicyStatement({
@@ -94,8 +96,9 @@ const flagBucket = (scope: Construct, bucketName: string): Bucket => {
 };
 
 /**
- * Inverted: unhealthy only while the flag is seen, so that a failure of S3 moves no client. A new inverted check is
- * unhealthy at first. A change of its id, type or interval would replace it, and lead all clients to the refuge.
+ * Creates an inverted health check, which is unhealthy only while the flag is visible, so that an S3 outage does not
+ * move clients. A new inverted check starts out unhealthy. Changing its ID, type or interval would replace it and point
+ * all clients to the takeover Region.
  * https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/dns-failover-determining-health-of-endpoints.html
  */
 const flagCheck = (
@@ -123,7 +126,10 @@ interface Pair {
   readonly check: CfnHealthCheck;
 }
 
-/** Leads to the DNS record while the check is healthy, and to the refuge's endpoint otherwise. */
+/**
+ * Creates a failover record pair that resolves to the DNS record while the check is healthy, and to the takeover
+ * Region's endpoint otherwise.
+ */
 const failoverPair = (scope: Construct, id: string, { dns, takeover, check }: Pair): CfnRecordSetGroup => {
   const cname = { name: takeover.name, type: 'CNAME', ttl: String(dns.ttl) };
   return new CfnRecordSetGroup(scope, id, {

@@ -12,15 +12,15 @@ import { stackContext } from './constructs/stack-context.ts';
 import { TaskFunction } from './constructs/task-function.ts';
 
 export interface GlobalDatastoreWitnessProps {
-  /** What `defineConfig` returned: the same in every Region. */
+  /** The result of `defineConfig`. Use the same configuration in every Region. */
   readonly config: Config;
-  /** @default - that of the stack */
+  /** @default - the stack's Region */
   readonly region?: Region;
 }
 
-/** Checks the member Regions from a Region without members: the `witness` of the configuration. */
+/** Checks the member Regions from the configured `witness` Region, which does not have any members. */
 export class GlobalDatastoreWitness extends Construct {
-  /** Tells whether the ElastiCache API of a member Region answers. It runs on request only. */
+  /** Reports whether a member Region's ElastiCache API is responding. It runs only on request. */
   readonly function: IFunction;
 
   constructor(scope: Construct, id: string, { config, region }: GlobalDatastoreWitnessProps) {
@@ -29,11 +29,11 @@ export class GlobalDatastoreWitness extends Construct {
       throw new InvalidConfig(['witness: expected a Region without members, got nothing']);
     const context = stackContext(this, { config, region, among: [config.witness] });
     applyPlatformSettings(this, context);
-    // The scope is part of the logical ids.
+    // Keep this scope, because it is part of the logical IDs.
     this.function = new TaskFunction(new Construct(this, 'Witness'), 'Witness', {
       config,
       functionName: namesIn(context.config).witness,
-      description: 'Tells whether the ElastiCache API of a member Region answers, as seen from here.',
+      description: 'Reports whether the ElastiCache API of a member Region is reachable from this Region.',
       timeout: Duration.seconds(5),
       may: [describeMembers(context)],
     });
@@ -41,8 +41,8 @@ export class GlobalDatastoreWitness extends Construct {
 }
 
 /**
- * The clusters in their own Regions, and the same ids in this Region. Here no cluster has such an id, but any answer
- * shows that the witness itself can reach an API.
+ * Allows describing the clusters in their own Regions, and the same IDs in this Region. No cluster in this Region has
+ * such an ID, but any response shows that the witness itself can reach an API.
  */
 const describeMembers = (context: RegionContext): Grant => {
   const members = Object.values(context.config.datastores).flatMap(({ replicationGroups }) =>

@@ -1,4 +1,4 @@
-/** The exports of the package `global-datastore-failover`. */
+/** The exports of the `global-datastore-failover` package. */
 export type { Config, ConfigInput, Datastore } from '../functions/contract/config.ts';
 export { defineConfig, InvalidConfig } from '../functions/contract/define-config.ts';
 export { BackupCopies } from './constructs/backup-buckets.ts';

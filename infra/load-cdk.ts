@@ -1,4 +1,7 @@
-/** What synthesises a configuration. It takes seconds to load. In the npm package, `build/packaged-cdk.ts` replaces this module. */
+/**
+ * Loads the modules needed to synthesise a configuration, which takes several seconds. In the npm package,
+ * `build/packaged-cdk.ts` replaces this module.
+ */
 export const loadCdk = async () => {
   const [{ App }, { addFailoverStacks }] = await Promise.all([import('aws-cdk-lib'), import('./index.ts')]);
   return { App, addFailoverStacks };

@@ -1,15 +1,18 @@
 import { statSync } from 'node:fs';
 import type { Config } from '../functions/contract/config.ts';
 
-/** A configuration could not be synthesised. The message is one line that says why. */
+/** A configuration could not be synthesised. The message gives the reason in one line. */
 export class NotSynthesised extends Error {
   override readonly name = 'NotSynthesised';
 }
 
-/** The code of a failed validation of IAM's limits. The CDK passes on only text. */
+/**
+ * The marker for a failed validation of the IAM limits. It is part of the message, because the CDK propagates only
+ * text.
+ */
 export const policyTooLong = 'PolicyTooLong';
 
-/** CloudFormation refuses a larger template, and counts the indentation. The CDK only warns. */
+/** CloudFormation rejects a larger template, counting indentation. The CDK only warns about it. */
 export const maxTemplateBytes = 1_000_000;
 
 const templateTooLarge = 'TemplateTooLarge';
@@ -18,22 +21,25 @@ interface Synthesised {
   readonly stacks: readonly { readonly stackName: string; readonly templateFullPath: string }[];
 }
 
-/** Throws an error that `onTooLarge` explains, if CloudFormation would refuse a template for its size. */
+/** Throws an error that `explainSizeError` recognises if CloudFormation would reject a template as too large. */
 export const refuseLargeTemplates = ({ stacks }: Synthesised): void => {
   for (const { stackName, templateFullPath } of stacks) {
     const { size } = statSync(templateFullPath);
-    const why = `CloudFormation takes ${maxTemplateBytes} bytes in a template, and that of ${stackName} has ${size}`;
+    const why = `CloudFormation allows ${maxTemplateBytes} bytes per template, but the template for ${stackName} has ${size}`;
     if (size > maxTemplateBytes) throw Object.assign(new Error(why), { name: templateTooLarge });
   }
 };
 
-/** How many of each fit into one stack. test/infra/limits.world.test.ts checks both. */
+/** The number of datastores or backed-up caches that fit in one stack. test/infra/limits.world.test.ts checks both. */
 export const roomFor = { datastores: 39, backups: 55 };
 
 type Blamable = Partial<Pick<Config, 'datastores' | 'backups' | 'tags'>>;
 type Setting = keyof typeof roomFor;
 
-/** What to change if the CDK failed because the stacks are too large, as one line. Undefined for any other error. */
+/**
+ * If the CDK failed because the stacks are too large, explains in one line what to change. Undefined for any other
+ * error.
+ */
 export const onTooLarge = (error: unknown, config: Blamable = {}): string | undefined => {
   const { name, message = '' } = Object(error);
   const settings = settingsIn(message, config);
@@ -47,10 +53,13 @@ export const onTooLarge = (error: unknown, config: Blamable = {}): string | unde
   if (name !== 'TooManyResourcesInStack') return undefined;
   const [only = 'datastores', other] = settings;
   const room = other ? `${roomFor.datastores} datastores or ${roomFor.backups} caches` : roomFor[only];
-  return `${blamed}: expected no more than fit into a stack (about ${room}): put the others into a configuration with a name. ${message.split(': AWS::')[0]}`;
+  return `${blamed}: expected no more than fit in one stack (about ${room}): move the rest to a named configuration. ${message.split(': AWS::')[0]}`;
 };
 
-/** The settings that fill the stack which the message names. A stack's name may lack its Region: then all count. */
+/**
+ * Finds the settings that fill the stack mentioned in the message. If the stack name does not include a Region, all
+ * settings are returned.
+ */
 const settingsIn = (message: string, config: Blamable): readonly Setting[] => {
   const regionsOf = (setting: Setting): readonly string[] =>
     Object.values({ ...config[setting] }).flatMap(({ replicationGroups }) => Object.keys(replicationGroups));

@@ -5,13 +5,13 @@ import type { Config } from '../functions/contract/config.ts';
 import { loadCdk } from './load-cdk.ts';
 import { NotSynthesised, onTooLarge, refuseLargeTemplates } from './not-synthesised.ts';
 
-/** One listener removes them all, because Node warns of more than ten listeners. */
+/** A single listener removes all temporary folders, because Node warns about more than ten listeners. */
 const temporary: string[] = [];
 const removeTemporary = (): void => {
   for (const folder of temporary) rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
 };
 
-/** A folder that is removed when the process ends. */
+/** Creates a folder that is removed when the process exits. */
 export const temporaryAssembly = (): string => {
   const folder = mkdtempSync(path.join(tmpdir(), 'failover-assembly-'));
   if (temporary.length === 0) process.once('exit', removeTemporary);
@@ -19,11 +19,11 @@ export const temporaryAssembly = (): string => {
   return folder;
 };
 
-/** Writes the cloud assembly of a configuration to a folder, without the CDK's command line. Throws `NotSynthesised`. */
+/** Writes a configuration's cloud assembly to a folder, without using the CDK CLI. Throws `NotSynthesised`. */
 export const synthesise = async (config: Config, outdir: string = temporaryAssembly()): Promise<string> => {
   const { App, addFailoverStacks } = await loadCdk();
   const { stackTraceLimit } = Error;
-  // The CDK records a stack trace for each resource and annotation. Its own settings turn off only some of them.
+  // The CDK records a stack trace for each resource and annotation, and its own settings disable only some of them.
   Error.stackTraceLimit = 0;
   try {
     const skipped = { analyticsReporting: false, builtinCloudFormationValidation: false, treeMetadata: false };
@@ -39,7 +39,7 @@ export const synthesise = async (config: Config, outdir: string = temporaryAssem
   }
 };
 
-/** The CDK prints a line when it stages the functions' code, and has no setting against that. */
+/** Suppresses the line that the CDK prints when it stages the function code. The CDK has no setting for this. */
 export const quietly = <T>(work: () => T): T => {
   const { write } = process.stderr;
   process.stderr.write = () => true;

@@ -2,8 +2,8 @@ import { Validations } from 'aws-cdk-lib';
 import type { IConstruct } from 'constructs';
 
 /**
- * Tells cdk-nag why a wildcard in the policies under `scope` is intended. Does nothing with a CDK before 2.269, which
- * has no `Validations`.
+ * Records for cdk-nag why a wildcard in the policies under `scope` is intentional. Does nothing in CDK versions before
+ * 2.269, which do not have `Validations`.
  */
 export const acknowledgeWildcard = (
   scope: IConstruct,

@@ -6,11 +6,13 @@ import { datastoresAt, type RegionContext } from './region-context.ts';
 import { tasksIn } from './task-function.ts';
 import { Workflow } from './workflow.ts';
 
-/** Whether people can answer this Region's requests in the console. Only datastores ask. */
+/**
+ * Whether operators can respond to this Region's approval requests in the console. Only datastores request approval.
+ */
 export const hasApproval = (context: RegionContext): boolean =>
   context.config.approveInConsole === true && datastoresAt(context).length > 0;
 
-/** The state machine `failover-approval`. Its function is the only one that may answer a request. */
+/** Adds the `failover-approval` state machine. Its function is the only one with permission to respond to a request. */
 export const addApproval = (scope: Construct, { context, allow }: Granted): StateMachine =>
   new Workflow(scope, 'Approval', {
     context,

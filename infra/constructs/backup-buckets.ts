@@ -11,7 +11,10 @@ import type { RegionContext } from './region-context.ts';
 import { arns, cachesAt, regionsOf } from './region-context.ts';
 import { stackContext } from './stack-context.ts';
 
-/** ElastiCache can use these buckets only with S3-managed encryption. A deleted file can be recovered for a week. */
+/**
+ * ElastiCache can use these buckets only with S3 managed encryption (SSE-S3). A deleted file can be recovered for a
+ * week.
+ */
 const common: BucketProps = {
   encryption: BucketEncryption.S3_MANAGED,
   versioned: true,
@@ -20,31 +23,34 @@ const common: BucketProps = {
   lifecycleRules: [
     { noncurrentVersionExpiration: Duration.days(7), abortIncompleteMultipartUploadAfter: Duration.days(2) },
   ],
-  // Only the rollback of a first deployment deletes the bucket, so that the deployment can be repeated.
+  // The bucket is deleted only when a first deployment rolls back, so that the deployment can be retried.
   removalPolicy: RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE,
 };
 
 /**
- * What ElastiCache needs to restore from a bucket.
+ * The permissions that ElastiCache needs to restore from a bucket.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-seeding-redis.html
  */
 const reading = ['s3:GetObject', 's3:ListBucket', 's3:GetBucketAcl'];
 /**
- * What ElastiCache also needs to export to a bucket.
+ * The additional permissions that ElastiCache needs to export to a bucket.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-exporting.html
  */
 const writing = ['s3:PutObject', 's3:ListMultipartUploadParts', 's3:ListBucketMultipartUploads'];
 
-/** Access logs are left to the user: an account usually has one bucket for them, which this stack does not know. */
+/**
+ * Access logging is left to the user, because an account usually has one central log bucket that this stack does not
+ * know about.
+ */
 export const withoutAccessLog = (bucket: Bucket): void =>
   Validations.of(bucket).acknowledge({
     id: 'AwsSolutions::AwsSolutions-S1',
-    reason: 'A log of every access needs a bucket of its own, which an account has once.',
+    reason: 'Access logs need a separate bucket, which is usually shared by the account.',
   });
 
 /**
- * AWS documents this policy without `aws:SourceAccount`, and does not say whether ElastiCache sends that key. A condition
- * that it does not meet would stop every backup and restore. SECURITY.md says what protects the buckets instead.
+ * AWS documents this policy without `aws:SourceAccount` and does not say whether ElastiCache sends that key. An unmet
+ * condition would block every backup and restore. SECURITY.md explains how the buckets are protected instead.
  */
 const letElastiCache = (bucket: Bucket, { region }: RegionContext, actions: string[]): void => {
   bucket.addToResourcePolicy(
@@ -58,8 +64,8 @@ const letElastiCache = (bucket: Bucket, { region }: RegionContext, actions: stri
 };
 
 /**
- * The bucket that receives the backups of other Regions. S3 replicates only to an existing bucket. So put this
- * construct into its own stack, and deploy that in every Region before any `GlobalDatastoreFailover`.
+ * The bucket that receives backups from other Regions. S3 can replicate only to an existing bucket, so put this
+ * construct in its own stack and deploy it in every Region before any `GlobalDatastoreFailover`.
  */
 export class BackupCopies extends Construct {
   readonly bucket: IBucket;
@@ -76,14 +82,14 @@ export class BackupCopies extends Construct {
   }
 }
 
-/** The bucket to which this Region's backups are written. S3 copies each backup to the other Region of its cache. */
+/** The bucket that this Region's backups are written to. S3 replicates each backup to the cache's other Region. */
 export class BackupBucket extends Construct {
   readonly bucket: IBucket;
 
   constructor(scope: Construct, id: string, { context }: { readonly context: RegionContext }) {
     super(scope, id);
     const { config, region } = context;
-    // The CDK's default role has a fixed name, which only one Region of an account could use.
+    // The CDK's default role has a fixed name, so only one Region per account could use it.
     const replicationRole = new Role(this, 'Replication', { assumedBy: new ServicePrincipal('s3.amazonaws.com') });
     const bucket = new Bucket(this, 'Backups', {
       ...common,
@@ -97,7 +103,7 @@ export class BackupBucket extends Construct {
             priority,
             filter: { prefix: `${name}-` },
             destination: Bucket.fromBucketName(this, `Copies-${name}`, namesIn(config).copyBucket(other)),
-            // Deletions are not replicated: a compromised Region cannot delete the backups in the other one.
+            // Deletions are not replicated, so a compromised Region cannot delete the backups in the other Region.
             deleteMarkerReplication: false,
           })),
       ),
@@ -110,7 +116,7 @@ export class BackupBucket extends Construct {
 }
 
 /**
- * Lets S3 replicate the backups.
+ * Allows S3 to replicate the backups.
  * https://docs.aws.amazon.com/AmazonS3/latest/userguide/setting-repl-config-perm-overview.html
  */
 const allowReplication = (role: Role, context: RegionContext): void => {
@@ -128,5 +134,8 @@ const allowReplication = (role: Role, context: RegionContext): void => {
     [`${own}/*`],
   );
   allow('WriteCopies', ['s3:ReplicateObject', 's3:ReplicateTags'], copies);
-  acknowledgeWildcard(role, { resources: [`${own}/*`, ...copies], because: 'Every backup in the bucket is copied.' });
+  acknowledgeWildcard(role, {
+    resources: [`${own}/*`, ...copies],
+    because: 'Every backup in the bucket is replicated.',
+  });
 };

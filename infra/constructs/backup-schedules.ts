@@ -14,11 +14,12 @@ interface Scheduled {
 }
 
 /**
- * The schedules of a cache's backups, in both Regions. The Region that clients use makes the backup, and each Region
- * deletes its old ones.
+ * Creates a cache's backup schedules, which exist in both Regions. The active Region creates the backup, and each
+ * Region deletes its own old backups.
  *
- * A new rate fires at once, and a cron expression does not. A rate cannot be tied to a time of day either: its start date
- * would have to be renewed with each deployment. https://docs.aws.amazon.com/scheduler/latest/UserGuide/schedule-types.html
+ * A new rate schedule fires immediately, but a cron schedule does not. A rate schedule cannot be tied to a time of day,
+ * because its start date would have to be renewed on every deployment.
+ * https://docs.aws.amazon.com/scheduler/latest/UserGuide/schedule-types.html
  */
 export const scheduleBackups = (scope: Construct, { name, cache, backup, role }: Scheduled): readonly Schedule[] => {
   const add = (id: string, schedule: ScheduleExpression, description = `Backs ${name} up.`) =>
@@ -37,10 +38,10 @@ export const scheduleBackups = (scope: Construct, { name, cache, backup, role }:
 
   const [hour = 0, minute = 0] = cache.at.split(':').map(Number);
   const hours = Array.from({ length: 24 / everyHours }, (_, index) => (hour % everyHours) + index * everyHours);
-  // Its id is not that of the rate, so that the rate is new when people remove `at`.
+  // The ID differs from the rate schedule's, so that removing `at` creates a new rate schedule.
   const daily = add(`Daily-${name}`, ScheduleExpression.cron({ minute: String(minute), hour: hours.join(',') }));
-  // The id has the times, so each change of them starts a backup. Otherwise the gap could be almost twice `every`.
-  // No schedule fires only once without a date, so this one repeats rarely.
+  // The ID includes the times, so changing them starts a backup. Otherwise, the gap could be almost twice `every`. A
+  // one-time schedule requires a date, so this one repeats rarely instead.
   const first = add(
     `First-${name}-${everyHours}h-${hours[0]}h${minute}`,
     ScheduleExpression.rate(Duration.days(365)),

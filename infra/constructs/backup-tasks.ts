@@ -11,15 +11,15 @@ import { TaskFunction, tasksIn } from './task-function.ts';
 
 interface Given {
   readonly context: RegionContext;
-  /** The grants of `BackupGrants`, which are for backed-up caches, replace those of `Grants` with the same name. */
+  /** The `BackupGrants` for backed-up caches override the `Grants` with the same name. */
   readonly may: Omit<Grants, keyof BackupGrants> & BackupGrants;
 }
 
 type Tasks = Readonly<Record<string, TaskFunction>>;
 
 /**
- * The functions of the workflow `backup`, by the names of their states. They can write and delete backups, but cannot
- * change a cluster.
+ * The functions of the `backup` workflow, keyed by state name. They can write and delete backups but cannot modify a
+ * cluster.
  */
 export const backupTasks = (scope: Construct, { context, may }: Given): Tasks => {
   const task = tasksIn(scope, context);
@@ -63,8 +63,8 @@ export const backupTasks = (scope: Construct, { context, may }: Given): Tasks =>
 };
 
 /**
- * The functions of the workflow `restore`. Only `CreateCluster` can create a cluster, and only a configured one or
- * that of a test. None of them can delete a cluster.
+ * The functions of the `restore` workflow. Only `CreateCluster` can create a cluster, and only a configured cluster or
+ * a test cluster. None of them can delete a cluster.
  */
 export const restoreTasks = (scope: Construct, { context, may }: Given): Tasks => {
   const task = tasksIn(scope, context);
@@ -99,7 +99,7 @@ export const restoreTasks = (scope: Construct, { context, may }: Given): Tasks =
       may.checkRestored,
       may.pagePeople,
     ]),
-    /** The timeout is long because this function waits for the user's own function. */
+    /** The timeout is long because this function waits for the user's function. */
     WarmUp: task('WarmUp', [may.readClusters, may.warmUp], 885),
     PublishCache: task('PublishCache', [
       ...checking,
@@ -125,7 +125,7 @@ export const restoreTasks = (scope: Construct, { context, may }: Given): Tasks =
   };
 };
 
-/** The functions that check the caches every minute, and what a restore needs every five minutes. */
+/** Creates the functions that check the caches every minute and the restore prerequisites every five minutes. */
 export const watchers = (
   scope: Construct,
   { context, may }: Given,
@@ -133,7 +133,7 @@ export const watchers = (
   const props = { config: context.config, memorySize: 256, timeout: Duration.seconds(60), ...onlyNow, ...untraced };
   const watch = new TaskFunction(scope, 'WatchCaches', {
     ...props,
-    description: 'Publishes where the backed-up caches are, and pages people while one takes no writes.',
+    description: 'Publishes the endpoints of backed-up caches, and pages while one is not accepting writes.',
     may: [
       may.readClusters,
       may.readOtherClusters,
@@ -148,7 +148,7 @@ export const watchers = (
       may.changeJournal,
       may.noteInJournal,
       may.pagePeople,
-      // Only pages need it. They do without the age of a backup where a longer policy might not fit.
+      // Only pages need this. If a longer policy might not fit, pages omit the backup age.
       ...(context.config.fewerWakes === 'grouped' || !isLarge(context) ? [may.readBackups] : []),
     ],
   });
@@ -161,10 +161,10 @@ export const watchers = (
     may.removeTests,
     may.noteRestores,
   ];
-  // It also removes the clusters of tests. A function of their own would take more of a stack's 500 resources.
+  // This function also deletes test clusters. A separate function would use more of the stack's 500 resources.
   const measure = new TaskFunction(scope, 'MeasureBackups', {
     ...props,
-    description: 'Publishes how old the newest backups are, checks what a restore needs, and deletes test clusters.',
+    description: 'Publishes the age of the latest backups, checks restore prerequisites, and deletes test clusters.',
     may: [
       may.readBackups,
       may.readJournal,
@@ -175,7 +175,7 @@ export const watchers = (
     ],
   });
   const schedule = new EveryMinute(scope, 'EveryMinute', { context, target: watch });
-  // The id stays, because a new one would replace the schedule and its role.
+  // Keep this ID. Changing it would replace the schedule and its role.
   new EveryMinute(scope, 'EveryHour', {
     context,
     target: measure,

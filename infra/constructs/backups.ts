@@ -19,20 +19,23 @@ import { cachesAt } from './region-context.ts';
 import { TouchCache } from './touch-cache.ts';
 import { Workflow } from './workflow.ts';
 
-/** Backs up the caches without a standby on schedule, restores them when people start `restore`, and tests that. */
+/**
+ * Backs up the caches that have no standby on a schedule, restores them when an operator starts `restore`, and tests
+ * restores.
+ */
 export class Backups extends Construct {
-  /** People start it with `{"cache": "<name>"}`. */
+  /** Operators start it with `{"cache": "<name>"}`. */
   readonly restore: StateMachine;
   readonly backup: StateMachine;
-  /** Starts `WatchCaches` every minute. */
+  /** Invokes `WatchCaches` every minute. */
   readonly watchSchedule: Construct;
 
   constructor(scope: Construct, id: string, { context, allow, page }: Granted & Pick<Paging, 'page'>) {
     super(scope, id);
     const may = { ...allow, ...journalOfCaches(context, allow), ...backupGrants(context) };
     new BackupBucket(this, 'Bucket', { context });
-    // In the same scope as those of the datastores. So CloudFormation updates the function of a cache that gets a
-    // standby and moves to `datastores`. It could not create a second function of the same name.
+    // These share a scope with the datastores' functions, so that CloudFormation updates the function when a cache gets
+    // a standby and moves to `datastores`. It could not create a second function with the same name.
     const caches = cachesAt(context).map(([name, cache]) => ({
       name,
       cache,
@@ -60,8 +63,8 @@ export class Backups extends Construct {
 
     const role = new Role(new Construct(this, 'Schedules'), 'Role', { assumedBy: scheduler(context) });
     for (const { name, cache, touchCache } of caches) {
-      // The first backup starts as soon as its schedule exists, and `TouchCache` counts its keys. Without the policy of
-      // the role it would be refused, and the scheduler does not repeat what was refused.
+      // The first backup starts as soon as its schedule exists, and `TouchCache` counts its keys. Without the role's
+      // policy, the start would be denied, and the scheduler does not retry a denied call.
       for (const schedule of scheduleBackups(this, { name, cache, backup: this.backup, role }))
         schedule.node.addDependency(role, touchCache);
       const expression = cache.restore[context.region]?.testSchedule;

@@ -6,16 +6,19 @@ import { namesIn } from '../../functions/contract/deployment.ts';
 import { kindAt } from '../../functions/contract/kinds.ts';
 import { cachesAt, datastoresAt, type RegionContext, subjectsAt } from './region-context.ts';
 
-/** Something that only one deployment may control. Two would promote against each other, or move each other's clients. */
+/**
+ * A resource that only one deployment may control. Two deployments would issue competing promotions or move each
+ * other's clients.
+ */
 export interface Claim {
-  /** The setting that names it. */
+  /** The setting that specifies the resource. */
   readonly setting: string;
   readonly what: string;
-  /** Every release must make the same name for the same thing. */
+  /** Every release must generate the same name for the same resource. */
   readonly exportName: string;
 }
 
-/** The Global Datastores, clusters and DNS records that a deployment controls in a Region. Pure. */
+/** Lists the Global Datastores, clusters and DNS records that a deployment controls in a Region. Pure. */
 export const claimsAt = (context: RegionContext): readonly Claim[] => [
   ...datastoresAt(context).map(([name, { globalReplicationGroupId: id }]) => ({
     setting: `datastores.${name}.globalReplicationGroupId`,
@@ -37,8 +40,8 @@ export const claimsAt = (context: RegionContext): readonly Claim[] => [
 ];
 
 /**
- * Exports each claim. The name of an export is unique in its account and Region, so CloudFormation refuses the stack of
- * a second deployment. An output's id depends only on that name, so a renamed datastore keeps its output.
+ * Exports each claim. Export names are unique per account and Region, so CloudFormation rejects the stack of a second
+ * deployment. An output's ID depends only on the export name, so a renamed datastore keeps its output.
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-stack-exports.html
  */
 export const exportClaims = (scope: Construct, context: RegionContext): void => {
@@ -48,11 +51,14 @@ export const exportClaims = (scope: Construct, context: RegionContext): void => 
   }
 };
 
-/** A serverless cache may have the name of a replication group. A lone node's id can become that of a group. */
+/**
+ * A serverless cache can have the same name as a replication group. A standalone node's ID can become a replication
+ * group's ID.
+ */
 const exportOfCluster = ({ config, region }: RegionContext, id: string): string =>
   `failover:${kindAt(config, { region, id }) === 'serverless' ? 'serverless' : 'cluster'}:${id}`;
 
-/** The name of an export takes neither dots nor underscores, and has no room for the longest DNS name. */
+/** An export name cannot contain dots or underscores, and is too short for the longest DNS name. */
 const exportOfRecord = ({ zone, record }: { readonly zone: string; readonly record: string }): string =>
   `failover:record:${record.replace(/\..*|[^a-z0-9-]/g, '').slice(0, 24)}:${digestOf(`${zone} ${record}`)}`;
 

@@ -8,31 +8,31 @@ import { cachesAt, datastoresAt, type RegionContext, regionsOf } from './region-
 import { logGroupsOf, type TaskFunction } from './task-function.ts';
 
 /*
- * What the dashboard shows first. CloudWatch shows the latest value in a widget's time range, however old it is. So each
- * of these widgets has a limit of its own, and shows the time of each value.
+ * The widgets at the top of the dashboard. CloudWatch shows the latest value in a widget's time range regardless of its
+ * age, so each of these widgets has its own time limit and shows the timestamp of each value.
  */
 
 export const fullWidth = 24;
 
-/** The checks run every minute. One that fails must not empty the table. */
+/** The checks run every minute. A single failed check must not empty the table. */
 const freshMinutes = 3;
 
-/** More rows would push the backups off the screen. The table scrolls, and `ATTENTION` is sorted before `ok`. */
+/** More rows would push the backups off the screen. The table scrolls, and `ATTENTION` sorts before `ok`. */
 const maxVisibleRows = 8;
 
-/** The long texts come last, so that they push nothing off the screen. The logger adds `timestamp`. */
+/** The long columns come last so that they do not push others off the screen. The logger adds `timestamp`. */
 const columns: Readonly<Record<string, keyof PrimaryRow | 'timestamp'>> = {
   Primary: 'primary',
   State: 'state',
   Checked: 'timestamp',
   Epoch: 'epoch',
-  Doubts: 'doubts',
+  Discrepancies: 'doubts',
   Clients: 'clients',
 };
 
 /**
- * A table of the rows that this Region's checks log. A metric could not name a Region, and those that exist look the
- * same in the primary's Region and in a secondary that cannot tell whether data arrives.
+ * A table of the rows that this Region's checks log. A metric cannot carry a Region name, and the existing metrics look
+ * the same in the primary Region as in a secondary that cannot determine whether data is arriving.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/logs/CWL_QuerySyntax-operations-functions.html
  */
 export const primaries = (context: RegionContext, functions: readonly TaskFunction[]): IWidget => {
@@ -41,7 +41,7 @@ export const primaries = (context: RegionContext, functions: readonly TaskFuncti
   const checks = functions.filter(({ node }) => ['Reconcile', 'WatchCaches'].includes(node.id));
   const latest = Object.entries(columns).map(([heading, field]) => `latest(${field}) as ${heading}`);
   return new LogQueryWidget({
-    title: `Which Region is the primary? Expect ${rows} ${rows === 1 ? 'row' : 'rows'}: a row disappears after ${freshMinutes} minutes without a check`,
+    title: `Which Region is the primary? Expect ${rows} ${rows === 1 ? 'row' : 'rows'}. A row disappears after ${freshMinutes} minutes without a check`,
     logGroupNames: logGroupsOf(checks),
     queryLines: [
       `filter message = "${primaryLogLine}"`,
@@ -55,8 +55,8 @@ export const primaries = (context: RegionContext, functions: readonly TaskFuncti
 };
 
 /**
- * The ages of the newest backups, from each Region that can restore them, this one first. Each Region has a widget of
- * its own, so that a lost Region cannot break the widget of another.
+ * Shows the age of the latest backups in each Region that can restore them, starting with this Region. Each Region has
+ * its own widget, so that a failed Region cannot break another Region's widget.
  */
 export const backupAges = (context: RegionContext): IWidget[] => {
   const caches = cachesAt(context);
@@ -66,20 +66,20 @@ export const backupAges = (context: RegionContext): IWidget[] => {
   return restoring.map((each) => agesIn(each, fullWidth / Math.min(restoring.length, 2)));
 };
 
-/** The CDK's size of a widget with one number, without the title's line. */
+/** The CDK's default size for a single-value widget, excluding the title line. */
 const tile = { width: 6, height: 2 };
 
 /** https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/graph-dynamic-labels.html */
 const agesIn = ({ region, names }: { region: Region; names: readonly string[] }, width: number): IWidget =>
   new SingleValueWidget({
-    title: `Age in hours of the newest backup in ${region} (8,760 = no backup)`,
+    title: `Latest backup age in ${region}, in hours (8,760 = no backup)`,
     region,
     metrics: names.map((name) =>
       metricOf(metrics.backupAge, { name, period: Duration.minutes(1), statistic: Stats.MAXIMUM }).with({
         label: `${name} at \${LAST_TIME}`,
       }),
     ),
-    // The age is measured in every hour, and takes a few minutes to arrive.
+    // The age is measured every hour and takes a few minutes to arrive.
     start: '-PT65M',
     width,
     height: 1 + tile.height * Math.ceil((names.length * tile.width) / width),

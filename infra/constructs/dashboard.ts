@@ -24,8 +24,8 @@ import { datastoresAt, type RegionContext } from './region-context.ts';
 import { logGroupsOf, TaskFunction } from './task-function.ts';
 
 /**
- * The dashboard of a Region. It shows the alarms and workflows that `scope` has by now, and the pages of the functions
- * that have the grant `pagePeople`. It needs no metric of its own.
+ * Adds a Region's dashboard. It shows the alarms and workflows that already exist in `scope`, and the pages sent by the
+ * functions that have the `publishPages` grant. It does not need any additional metrics.
  */
 export const addDashboard = (
   scope: Construct,
@@ -56,7 +56,7 @@ const heading = ({ region, config, config: { runbook } }: RegionContext): IWidge
   new TextWidget({
     markdown: [
       `## Failover in ${region}`,
-      `This is what ${region} sees. If another Region's dashboard names another primary, the higher epoch is the newer one. To ask all Regions now, run \`${print(config, gdf('status'))}\`. ${runbook === runbookPath ? `Runbook: \`${runbook}\`` : `[Runbook](<${runbook}>)`}`,
+      `This is the view from ${region}. If another Region's dashboard shows a different primary, the one with the higher epoch is more recent. To query all Regions, run \`${print(config, gdf('status'))}\`. ${runbook === runbookPath ? `Runbook: \`${runbook}\`` : `[Runbook](<${runbook}>)`}`,
     ].join('\n\n'),
     width: fullWidth,
     height: 3,
@@ -66,11 +66,11 @@ const heading = ({ region, config, config: { runbook } }: RegionContext): IWidge
 const alarmsPerWidget = 100;
 
 const alarmStates = (context: RegionContext, all: readonly AlarmBase[]): IWidget[] => {
-  const silent = ". In the primary's Region, data-arriving and primary-reachable have no data";
+  const silent = '. In the primary Region, data-arriving and primary-reachable have no data';
   const note = datastoresAt(context).length > 0 ? silent : '';
   const length = Math.ceil(all.length / alarmsPerWidget);
   return Array.from({ length }, (_, index) => {
-    const title = `Alarms${length > 1 ? ` (part ${index + 1} of ${length})` : ''}, last change first${note}`;
+    const title = `Alarms${length > 1 ? ` (part ${index + 1} of ${length})` : ''}, most recently changed first${note}`;
     const alarms = all.slice(index * alarmsPerWidget, (index + 1) * alarmsPerWidget);
     const sortBy = AlarmStatusWidgetSortBy.STATE_UPDATED_TIMESTAMP;
     return new AlarmStatusWidget({ title, alarms, sortBy, width: fullWidth, height: 4 });
@@ -79,7 +79,7 @@ const alarmStates = (context: RegionContext, all: readonly AlarmBase[]): IWidget
 
 const lastPages = (functions: readonly TaskFunction[]): IWidget =>
   new LogQueryWidget({
-    title: 'Last pages',
+    title: 'Recent pages',
     logGroupNames: logGroupsOf(functions),
     queryLines: [
       `filter message = "${pagedLogLine}"`,
@@ -92,12 +92,12 @@ const lastPages = (functions: readonly TaskFunction[]): IWidget =>
 
 const replication = (context: RegionContext): IWidget[] => {
   const datastores = datastoresAt(context).map(([name]) => name);
-  // One failed check must show, so each minute has its worst value.
+  // Each minute shows its worst value, so that a single failed check is visible.
   const worst = { period: Duration.minutes(1), statistic: Stats.MINIMUM };
   const linesOf = (metric: string) =>
     datastores.map((name) => metricOf(metric, { name, ...worst }).with({ label: name }));
   const checks = (title: string, metric: string) => graph(`${title} (1 = yes, 0 = no)`, linesOf(metric), 1);
-  // ElastiCache reports the lag by node, and the configuration knows no nodes.
+  // ElastiCache reports lag per node, and the configuration does not list nodes.
   const lag = new MathExpression({
     expression: `SEARCH('{AWS/ElastiCache,CacheClusterId,CacheNodeId} MetricName="GlobalDatastoreReplicationLag"', 'Maximum', 60)`,
     label: '',
@@ -105,9 +105,9 @@ const replication = (context: RegionContext): IWidget[] => {
   });
   if (datastores.length === 0) return [];
   return [
-    checks('Data arrives from the primary', metrics.dataArriving),
-    checks('The primary takes a test write', metrics.primaryReachable),
-    graph('Replication lag in seconds, as ElastiCache reports it', [lag]),
+    checks('Receiving data from the primary', metrics.dataArriving),
+    checks('Primary accepts test writes', metrics.primaryReachable),
+    graph('Replication lag in seconds, as reported by ElastiCache', [lag]),
   ];
 };
 

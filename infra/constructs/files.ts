@@ -6,12 +6,12 @@ import { functionBundles } from '../function-bundles.ts';
 /** The root of the repository. In the npm package, `build/packaged-files.ts` replaces this module. */
 export const root = path.join(import.meta.dirname, '../..');
 
-/** The folder with the code of all functions, without a configuration. */
+/** Returns the folder that contains the code of all functions, without a configuration. */
 export const functionCode = (): string => functionBundles(codeVersion());
 
 let version: string | undefined;
 
-/** A hash of the sources of all functions and of the versions of their dependencies. */
+/** A hash of all function sources and their dependency versions. */
 export const codeVersion = (): string => {
   const files = () => ['package-lock.json', ...globSync('functions/**/*.ts', { cwd: root }).sort()];
   version ??= files()

@@ -6,8 +6,8 @@ import type { Config } from '../../functions/contract/config.ts';
 import { functionCode, root } from './files.ts';
 
 /**
- * The one asset of all functions: their code, and `config.json`. The configuration is in the zip, so that a failover
- * does not depend on reading it from elsewhere.
+ * The single asset that all functions share. It contains their code and `config.json`, so that a failover does not
+ * depend on reading the configuration from anywhere else.
  */
 export const bundled = (config: Config): Code => {
   const configuration = `${JSON.stringify(config, undefined, 2)}\n`;
@@ -15,8 +15,8 @@ export const bundled = (config: Config): Code => {
   return Code.fromAsset(root, {
     assetHashType: AssetHashType.OUTPUT,
     bundling: {
-      // The CDK caches assets by these options, so it stages and hashes one for each configuration. The image is never
-      // pulled, because the local bundler always succeeds or throws.
+      // The CDK caches assets by these options, so it stages and hashes one asset per configuration. The image is never
+      // pulled, because the local bundler always either succeeds or throws.
       environment: { CONFIGURATION: configuration },
       image: DockerImage.fromRegistry('none'),
       local: {

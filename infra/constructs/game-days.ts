@@ -13,11 +13,11 @@ import { datastoresAt } from './region-context.ts';
 import { type TaskFunction, tasksIn } from './task-function.ts';
 import { Workflow } from './workflow.ts';
 
-/** Whether this Region becomes the primary on the game days of some datastore. */
+/** Whether this Region is the game day target of any datastore. */
 export const hasGameDays = (context: RegionContext): boolean =>
   datastoresAt(context).some(([, datastore]) => awayOf(datastore) === context.region);
 
-/** The state machine `game-day`, which rehearses a failover to this Region, and its schedules. */
+/** The `game-day` state machine, which rehearses a failover to this Region, and its schedules. */
 export class GameDays extends Construct {
   readonly stateMachine: StateMachine;
 
@@ -38,7 +38,7 @@ export class GameDays extends Construct {
         description: `A game day of ${name}.`,
         target: new StepFunctionsStartExecution(stateMachine, {
           input: ScheduleTargetInput.fromObject({ datastore: name, requestedBy: 'schedule' }),
-          // A game day that cannot start on time is skipped, because people expect it at its scheduled time.
+          // A game day that cannot start on time is skipped, because operators expect it at the scheduled time.
           maxEventAge: Duration.minutes(5),
           retryAttempts: 2,
         }),
@@ -47,7 +47,7 @@ export class GameDays extends Construct {
   }
 }
 
-/** One function for each Task state, by the state's name, with all that it is permitted to do. */
+/** Creates one function per Task state, keyed by state name, with its permissions. */
 const tasksOf = (scope: Construct, { context, allow }: Granted): Readonly<Record<string, TaskFunction>> => {
   const task = tasksIn(scope, context);
   const outages = withOutages(context);
@@ -63,11 +63,12 @@ const tasksOf = (scope: Construct, { context, allow }: Granted): Readonly<Record
   ]);
   return {
     OpenGameDay: open,
-    // Without `outageLimit`, `OpenGameDay` holds every outage. The state is never entered, but it must name a function.
+    // Without `outageLimit`, `OpenGameDay` blocks every outage. This state is then never entered, but it must still
+    // reference a function.
     HoldOutage: outages ? task('HoldOutage', holdOutage({ context: outages, allow })) : open,
     TryAlarmPath: task('TryAlarmPath', [allow.forceAlarms, allow.readReplicationLag]),
     MoveAway: task('MoveAway', [allow.startMoves(context.region), allow.readSwitch]),
-    // Without `ecsServices`, this state is never entered either.
+    // Likewise, this state is never entered without `ecsServices`.
     AwaitServices:
       allow.askRestarts.statements.length > 0 ? task('AwaitServices', [allow.readEndpoints, allow.askRestarts]) : open,
     WatchSoak: task('WatchSoak', [
@@ -89,7 +90,7 @@ const tasksOf = (scope: Construct, { context, allow }: Granted): Readonly<Record
   };
 };
 
-/** The Region with only those datastores whose outages it may play. Undefined if there are none. */
+/** Narrows the context to the datastores for which this Region may inject an outage. Undefined if there are none. */
 const withOutages = (context: RegionContext): RegionContext | undefined => {
   const allowed = datastoresAt(context).filter(
     ([, datastore]) => awayOf(datastore) === context.region && datastore.gameDays?.outageLimit !== undefined,
@@ -98,7 +99,7 @@ const withOutages = (context: RegionContext): RegionContext | undefined => {
   return allowed.length > 0 ? { ...context, config } : undefined;
 };
 
-/** `HoldOutage` can pause only the datastores of `context`. It can start no run, and promote nothing. */
+/** `HoldOutage` can pause only the datastores in `context`. It cannot start a run or promote a cluster. */
 const holdOutage = ({ context, allow }: Granted): readonly Grant[] => {
   const { fenceCaches, touchCaches, useCredentials } = cacheGrants(context);
   return [

@@ -1,7 +1,7 @@
 /**
- * The IPv4 ranges of the service `ROUTE53_HEALTHCHECKS` in the partition `aws`. A check by host name uses no IPv6. They
- * stand here because nothing is looked up at synthesis. If AWS moves its checkers, the finding `FlagUnseen` shows it.
- * https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/route-53-ip-addresses.html
+ * The IPv4 ranges of the `ROUTE53_HEALTHCHECKS` service in the `aws` partition. A health check by host name does not
+ * use IPv6. The ranges are hard-coded because synthesis does not perform lookups. If AWS changes them, the `FlagUnseen`
+ * finding reports it. https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/route-53-ip-addresses.html
  */
 export const healthCheckerRanges: readonly string[] = [
   '15.177.0.0/18',

@@ -3,9 +3,9 @@ import { AttributeType, BillingMode, Table } from 'aws-cdk-lib/aws-dynamodb';
 import type { Construct } from 'constructs';
 
 /**
- * This Region's intentions and observations, and the claim of the run that may change a datastore now. Every Region has
- * its own table: a replicated table could not serve as a lock, and a failover must not depend on a dark Region. The
- * table stays when the stack is deleted.
+ * Stores this Region's intent records and observed state, and the lock of the run that may currently change a
+ * datastore. Each Region has its own table, because a replicated table cannot serve as a lock and a failover must not
+ * depend on an unreachable Region. The table is retained when the stack is deleted.
  */
 export class Journal extends Table {
   constructor(scope: Construct, id: string) {

@@ -7,15 +7,21 @@ import { InvalidConfig } from '../../functions/contract/define-config.ts';
 import type { RegionContext } from './region-context.ts';
 
 export interface OwnNetworkProps {
-  /** The VPC of this Region's caches, for those whose `network` in the configuration has no ids. @default - none */
+  /**
+   * The VPC of this Region's caches. Used for caches whose `network` setting does not specify IDs.
+   * @default - none
+   */
   readonly vpc?: IVpc;
   /** @default - private subnets, one in each Availability Zone */
   readonly vpcSubnets?: SubnetSelection;
-  /** The security groups of the functions. Your caches must let them in. @default - a new one, see `connections` */
+  /**
+   * The security groups for the functions. Your caches must allow inbound traffic from them.
+   * @default - a new security group, see `connections`
+   */
   readonly securityGroups?: readonly ISecurityGroup[];
 }
 
-/** The VPC that was passed to a construct, in the form that its functions need. */
+/** The VPC that was passed to a construct, converted to the form that its functions need. */
 interface OwnNetwork {
   readonly connections: Connections;
   readonly vpcConfig: CfnFunction.VpcConfigProperty | undefined;
@@ -35,7 +41,10 @@ export const ownNetwork = (scope: Construct, { vpc, vpcSubnets, securityGroups }
   };
 };
 
-/** The network for a function that connects to a cache: the one in the configuration, or else the construct's VPC. */
+/**
+ * Returns the network for a function that connects to a cache, from the configuration or otherwise from the construct's
+ * VPC.
+ */
 export const vpcConfigOf = (
   { region, vpcConfig }: RegionContext,
   { network, path }: { readonly network: Readonly<Record<string, Network>>; readonly path: string },

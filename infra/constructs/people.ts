@@ -21,9 +21,10 @@ const workflowsAt = (context: RegionContext): readonly string[] => [
 ];
 
 /**
- * Managed policies for people: operators start runs and turn the switch, approvers answer requests for approval, and
- * readers only read. Nobody has them by default. Only by giving the first two to different people do you ensure that an
- * approval takes two: the names in requests and answers are not verified.
+ * The managed policies for human access. Operators start runs and pause or resume automation, approvers respond to
+ * approval requests, and readers have read-only access. The policies are not attached to any principal by default.
+ * Two-person approval is enforced only if you attach the first two to different people, because the names in requests
+ * and responses are not verified.
  */
 export class People extends Construct {
   readonly operatorPolicy: IManagedPolicy;
@@ -42,7 +43,8 @@ export class People extends Construct {
       arn.parameter(namesIn(context.config).switchParameter('*')),
       arn.parameter(namesIn(context.config).acknowledgedParameter('*')),
     ];
-    // IAM cannot update a description. A new text would make a new policy, which nobody has, and delete this one.
+    // Do not change the description. IAM cannot update it, so CloudFormation would replace this policy with an
+    // unattached one.
     this.operatorPolicy = this.policy('Operator', 'Start failovers by hand, turn the switch, acknowledge a promotion', [
       { sid: 'StartRuns', actions: ['states:StartExecution'], resources: workflows },
       {
@@ -63,9 +65,9 @@ export class People extends Construct {
     ]);
     acknowledgeWildcard(this, {
       resources: operatorParameters,
-      because: 'One pattern stands for the same parameter of every datastore.',
+      because: 'One pattern matches the same parameter for every datastore.',
     });
-    // Step Functions checks an answer against the ARN of the state machine that waits for it.
+    // Step Functions authorises a task response against the ARN of the state machine that is waiting for it.
     this.approverPolicy = this.policy('Approver', 'Answer requests for approval', [
       {
         sid: 'AnswerRequests',
@@ -78,11 +80,11 @@ export class People extends Construct {
     this.readerPolicy = ManagedPolicy.fromManagedPolicyArn(this, 'ReaderByArn', reader.ref);
   }
 
-  /** The console reads a state machine before it starts one, and then shows the execution. */
+  /** The console reads a state machine before starting it, and then displays the execution. */
   private answeringInConsole(context: RegionContext): readonly Statement[] {
     const arn = arns(context);
     const executions = [arn.executionsOf(names.approval)];
-    acknowledgeWildcard(this, { resources: executions, because: 'An execution is named when it starts.' });
+    acknowledgeWildcard(this, { resources: executions, because: 'Execution names are not known in advance.' });
     return [
       {
         sid: 'AnswerInConsole',

@@ -9,20 +9,20 @@ import { defaultLogRetentionDays } from '../../functions/contract/platform.ts';
 import { arns, type RegionContext } from './region-context.ts';
 
 /**
- * A health check takes ten tags, and the runbook finds it by its own `Name`.
+ * A health check can have ten tags, and one is reserved for the `Name` that the runbook uses to find it.
  * https://docs.aws.amazon.com/Route53/latest/APIReference/API_ChangeTagsForResource.html
  */
 const tagsOfHealthCheck = 9;
 
 /**
- * The resource types that may refuse tags in a Region, and so fail a deployment. GovCloud and China take none on an event
- * source mapping, and CloudFormation's schema for China has none for a dashboard.
+ * The resource types that may reject tags in a Region, which would fail the deployment. GovCloud and China do not
+ * support tags on event source mappings, and the CloudFormation schema for China does not support them on dashboards.
  * https://docs.aws.amazon.com/govcloud-us/latest/UserGuide/govcloud-lambda.html
  */
 export const untaggableIn = (region: string): readonly string[] =>
   (partitionOf(region) ?? 'aws') === 'aws' ? [] : ['AWS::Lambda::EventSourceMapping', 'AWS::CloudWatch::Dashboard'];
 
-/** Gives all resources under `scope` the configured tags, and all roles the configured boundary. */
+/** Applies the configured tags to all resources under `scope`, and the configured permissions boundary to all roles. */
 export const applyPlatformSettings = (scope: Construct, context: RegionContext): void => {
   const { tags = {}, permissionsBoundary } = context.config;
   const onHealthChecks = Object.keys(tags)
@@ -37,7 +37,7 @@ export const applyPlatformSettings = (scope: Construct, context: RegionContext):
   PermissionsBoundary.of(scope).apply(boundary);
 };
 
-/** How long a log group and its events last. */
+/** The retention and removal policy for a log group. */
 export const logLifetime = ({ logRetention = defaultLogRetentionDays }: Config): LogGroupProps => ({
   retention: logRetention,
   removalPolicy: RemovalPolicy.DESTROY,

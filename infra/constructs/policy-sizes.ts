@@ -4,13 +4,13 @@ import type { IConstruct } from 'constructs';
 import { policyTooLong } from '../not-synthesised.ts';
 
 /**
- * IAM's limits: the characters in all inline policies of a role together, the characters in one managed policy, and the
- * managed policies of a role. White space does not count.
+ * The IAM limits on the total characters in a role's inline policies, the characters in one managed policy, and the
+ * number of managed policies per role. White space is not counted.
  * https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_iam-quotas.html
  */
 const max = { inline: 10_240, managed: 6_144, attached: 10 };
 
-/** Makes the synthesis fail for policies that IAM would reject in the middle of a deployment. */
+/** Fails synthesis for policies that IAM would reject in the middle of a deployment. */
 export const refuseLongPolicies = (scope: IConstruct): void =>
   scope.node.addValidation({
     validate: () =>
@@ -27,13 +27,13 @@ const problemOf = (construct: IConstruct): string | undefined => {
   if (!(construct instanceof Role)) return undefined;
   const overflow = construct.node.findAll().filter((each) => each instanceof ManagedPolicy);
   return overflow.length > max.attached
-    ? `${construct.node.path}: a role takes ${max.attached} managed policies, and this one needs ${overflow.length}`
+    ? `${construct.node.path}: a role can have ${max.attached} managed policies, but this one needs ${overflow.length}`
     : undefined;
 };
 
 const problem = ({ node }: IConstruct, length: number, limit: number): string | undefined =>
-  length > limit ? `${node.path}: IAM takes ${limit} characters here, and this policy has ${length}` : undefined;
+  length > limit ? `${node.path}: IAM allows ${limit} characters, but this policy has ${length}` : undefined;
 
-/** Counts 120 characters for each reference, which the deployment replaces with an ARN. */
+/** Counts 120 characters for each reference, which is replaced with an ARN during deployment. */
 const lengthOf = (scope: IConstruct, document: PolicyDocument): number =>
   JSON.stringify(Stack.of(scope).resolve(document)).replace(/\{"(?:Ref|Fn::GetAtt)":[^}]*\}/g, 'x'.repeat(120)).length;

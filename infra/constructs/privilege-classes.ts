@@ -1,15 +1,16 @@
-/** Functions that share a role with `compact`. SECURITY.md says what each class may do. */
+/** A group of functions that share a role when `compact` is set. SECURITY.md lists the permissions of each class. */
 export interface PrivilegeClass {
   /** The description of the role. */
   readonly description: string;
   /**
-   * The role is the one that the first function has without `compact`, so that policies which name it stay valid. That
-   * function is created first and has no `SmallRole`: its statements then stay in place while a stack is updated.
+   * The class uses the role that its first function has without `compact`, so that policies that reference the role
+   * remain valid. That function is created first and does not use a `SmallRole`, which keeps its statements in place
+   * during a stack update.
    */
   readonly functions: readonly string[];
 }
 
-/** A function that is in no class keeps a role of its own. The functions in the VPC are a class too: see `Shared`. */
+/** A function that is not in any class keeps its own role. The functions in the VPC also form a class. See `Shared`. */
 export const privilegeClasses: readonly PrivilegeClass[] = [
   { description: 'The steps that promote this Region.', functions: ['PromoteRegion', 'SwitchOver'] },
   {
@@ -27,9 +28,10 @@ export const privilegeClasses: readonly PrivilegeClass[] = [
       'AskForHelp',
     ],
   },
-  // `OpenBackup` stays apart. With many caches, its logins and these steps' snapshots would not fit into one role.
+  // `OpenBackup` is not included. With many caches, its authentication permissions and these steps' snapshot
+  // permissions would not fit in one role.
   {
-    description: 'The steps of a backup that do not log in to the cache.',
+    description: 'The steps of a backup that do not authenticate to the cache.',
     functions: ['TakeSnapshot', 'ExportSnapshot', 'WriteManifest', 'PruneBackups', 'CloseBackup'],
   },
   {

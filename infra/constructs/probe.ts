@@ -10,13 +10,13 @@ import type { Granted } from './grants/vocabulary.ts';
 import { datastoresAt, isAnnouncing } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
-/** `Probe` checks the caches every 60 or 10 s, and publishes the metrics for the alarms. */
+/** `Probe` checks the caches every 10 or 60 s and publishes the metrics for the alarms. */
 export class Probe extends Construct {
   constructor(scope: Construct, id: string, { context, allow }: Granted) {
     super(scope, id);
     const probe = new TaskFunction(this, 'Probe', {
       config: context.config,
-      description: 'Touches the caches every few seconds and publishes the evidence.',
+      description: 'Runs health checks on the caches and publishes the results.',
       timeout: Duration.seconds(60),
       memorySize: 256,
       ...onlyNow,
@@ -42,32 +42,33 @@ export class Probe extends Construct {
 }
 
 /**
- * The timer of the profile `fast`: `Probe` sends itself one delayed message for each check, and so need not sleep
+ * The timer for the `fast` profile. `Probe` sends itself one delayed message per check, so it does not need to sleep
  * between checks.
  *
- * A message makes `Probe` send no other message. So it runs twice in a chain of requests, and Lambda's detection of
- * recursive loops, which stops a function after about 16, can stay on.
+ * Handling a message never sends another one, so `Probe` runs only twice in a request chain. Lambda's recursive loop
+ * detection, which stops a function after about 16 invocations, can therefore stay enabled.
  * https://docs.aws.amazon.com/lambda/latest/dg/invocation-recursion.html
  */
 class CheckQueue extends Construct {
   constructor(scope: Construct, id: string, { probe }: { readonly probe: TaskFunction }) {
     super(scope, id);
-    // A standard queue, because a FIFO queue cannot delay a single message.
+    // A standard queue, because FIFO queues do not support per-message delays.
     const queue = new Queue(this, 'Queue', {
       encryption: QueueEncryption.SQS_MANAGED,
       enforceSSL: true,
-      // A message is delayed by up to two minutes, and is useless soon after.
+      // A message is delayed by up to two minutes and is useless soon afterwards.
       retentionPeriod: Duration.minutes(3),
-      // Lambda refuses a shorter time than the timeout of the function.
+      // Lambda rejects a visibility timeout that is shorter than the function timeout.
       ...(probe.timeout && { visibilityTimeout: probe.timeout }),
     });
     Validations?.of(queue).acknowledge({
       id: 'AwsSolutions::AwsSolutions-SQS3',
       reason:
-        'A message holds only a time, and the next one follows in 10 s. A dead-letter queue would keep nothing of use.',
+        'A message contains only a timestamp, and the next one follows in 10 s, so a dead-letter queue is of no use.',
     });
 
-    // A policy of its own: the mapping must wait for it, and the CDK may move a role's statements to further policies.
+    // Use a separate policy, because the mapping must depend on it and the CDK may move a role's statements to overflow
+    // policies.
     const policy = new ManagedPolicy(this, 'Policy', {
       roles: probe.role ? [probe.role] : [],
       statements: [
@@ -79,8 +80,8 @@ class CheckQueue extends Construct {
         }),
       ],
     });
-    // No batching window, which may hold a message for 20 s. No maximum concurrency, which keeps more pollers at work.
-    // https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-scaling.html
+    // Do not set a batching window, which can delay a message by 20 s, or a maximum concurrency, which keeps more
+    // pollers running. https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-scaling.html
     const mapping = new EventSourceMapping(this, 'Mapping', {
       target: probe,
       eventSourceArn: queue.queueArn,

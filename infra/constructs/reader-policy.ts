@@ -19,13 +19,14 @@ interface Props {
 }
 
 /**
- * What `gdf status`, `history` and `report` read in this Region. AWS's own `ReadOnlyAccess` would also download every
- * backup.
+ * Grants the reads that `gdf status`, `history` and `report` perform in this Region. The AWS managed policy
+ * `ReadOnlyAccess` would also allow downloading every backup.
  */
 export class ReaderPolicy extends CfnManagedPolicy {
   constructor(scope: Construct, id: string, props: Props) {
     const statements = reads(props);
-    // IAM cannot update a description. A new text would make a new policy, which nobody has, and delete this one.
+    // Do not change the description. IAM cannot update it, so CloudFormation would replace this policy with an
+    // unattached one.
     const description = 'Read the state and the runs of the failover, and no backups';
     super(scope, id, {
       description,
@@ -37,7 +38,10 @@ export class ReaderPolicy extends CfnManagedPolicy {
   }
 }
 
-/** Also those that this Region lacks: `gdf history` asks for each, and IAM would deny that before it finds none. */
+/**
+ * Includes workflows that this Region does not have. `gdf history` queries each one, and IAM would deny the call before
+ * it could report that the workflow does not exist.
+ */
 const workflows = [names.stateMachine, names.gameDay, names.backup, names.restore];
 
 const reads = ({ context, journal }: Props): readonly Statement[] => {
@@ -55,7 +59,7 @@ const reads = ({ context, journal }: Props): readonly Statement[] => {
       ],
       resources: ['*'],
       conditions: { StringEquals: { 'aws:RequestedRegion': context.region } },
-      because: 'Lists, metrics and composite alarms can be read only with a grant on *.',
+      because: 'Reading lists, metrics and composite alarms requires *.',
     },
     {
       sid: 'ReadParameters',
@@ -65,15 +69,15 @@ const reads = ({ context, journal }: Props): readonly Statement[] => {
         namesIn(context.config).switchParameter,
         namesIn(context.config).acknowledgedParameter,
       ].map((name) => arn.parameter(name('*'))),
-      because: 'One pattern stands for the same parameter of every datastore.',
+      because: 'One pattern matches the same parameter for every datastore.',
     },
     {
       sid: 'ReadRuns',
       actions: ['states:ListExecutions', 'states:DescribeExecution', 'states:GetExecutionHistory'],
       resources: workflows.flatMap((name) => [arn.workflow(name), arn.executionsOf(name)]),
-      because: 'An execution is named when it starts; these are the executions of our state machines only.',
+      because: 'Execution names are not known in advance. The patterns match only these state machines.',
     },
-    // The name of the journal's table is in the environment of `Reconcile`.
+    // The journal's table name is in the environment of `Reconcile`.
     {
       sid: 'FindJournal',
       actions: ['lambda:GetFunctionConfiguration'],
@@ -81,7 +85,7 @@ const reads = ({ context, journal }: Props): readonly Statement[] => {
     },
     { sid: 'ReadJournal', actions: ['dynamodb:GetItem', 'dynamodb:Query'], resources: [journal.tableArn] },
     ...recordGrants(context).readRecords.statements,
-    // Listings and manifests, which hold no key of a cache.
+    // Only listings and manifests, which do not contain cache keys.
     ...(cachesAt(context).length > 0 ? backupGrants(context).readBackups.statements : []),
     ...flagGrants(context).readFlags.statements,
   ];

@@ -10,8 +10,9 @@ import { arns, datastoresAt } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 /**
- * `Reconcile` does the same work every time. It runs every minute, when another Region invokes it by its fixed name,
- * and as soon as a run has ended without success, because clients may wait for what that run left undone.
+ * `Reconcile` does the same work on every invocation. It runs every minute, and whenever another Region invokes it by
+ * its fixed name. It also runs as soon as a run ends unsuccessfully, because clients may be waiting for the work that
+ * the run did not finish.
  */
 export class Reconcile extends Construct {
   readonly function: TaskFunction;
@@ -21,7 +22,7 @@ export class Reconcile extends Construct {
     this.function = new TaskFunction(this, 'Reconcile', {
       config: context.config,
       functionName: namesIn(context.config).reconcile,
-      description: 'Keeps what is published equal to what is, and starts the workflow while it is needed.',
+      description: 'Keeps the published endpoints in sync with the primary, and starts the workflow when needed.',
       timeout: Duration.seconds(60),
       ...onlyNow,
       ...untraced,
@@ -51,10 +52,10 @@ export class Reconcile extends Construct {
       ],
     });
     new EveryMinute(this, 'EveryMinute', { context, target: this.function });
-    // EventBridge delivers these events free of charge, and on a best-effort basis.
+    // EventBridge delivers these events free of charge, on a best-effort basis.
     // https://docs.aws.amazon.com/eventbridge/latest/ref/events-ref-states.html
     new Rule(this, 'RunDied', {
-      description: 'Has Reconcile finish what a failover left that failed, timed out or was stopped.',
+      description: 'Invokes Reconcile after a failover fails, times out or is stopped.',
       eventPattern: {
         source: ['aws.states'],
         detailType: ['Step Functions Execution Status Change'],

@@ -7,7 +7,7 @@ import { type EcsService, serviceName } from '../../functions/contract/ecs-servi
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 
-/** The Region of a stack, and the configuration that it serves. */
+/** A stack's Region and its configuration. */
 export interface RegionContext {
   readonly config: Config;
   readonly region: Region;
@@ -15,27 +15,29 @@ export interface RegionContext {
   readonly vpcConfig?: CfnFunction.VpcConfigProperty | undefined;
 }
 
-/** The datastores with a member in this Region, with their names. */
+/** Lists the datastores that have a member in this Region, with their names. */
 export const datastoresAt = ({ config, region }: RegionContext): readonly (readonly [string, Datastore])[] =>
   Object.entries(config.datastores).filter(([, { replicationGroups }]) => replicationGroups[region] !== undefined);
 
-/** The caches that this Region backs up or restores, with their names. */
+/** Lists the caches that this Region backs up or restores, with their names. */
 export const cachesAt = ({ config, region }: RegionContext): readonly (readonly [string, BackedUpCache])[] =>
   Object.entries(config.backups ?? {}).filter(([, { replicationGroups }]) => replicationGroups[region] !== undefined);
 
 interface Subject extends Pick<Datastore, 'dns' | 'replicationGroups'> {
   readonly name: string;
-  /** Its place in the configuration. */
+  /** The path of its settings in the configuration. */
   readonly setting: string;
 }
 
-/** The datastores and backed-up caches of a Region. */
+/** Lists a Region's datastores and backed-up caches. */
 export const subjectsAt = (context: RegionContext): readonly Subject[] => [
   ...datastoresAt(context).map(([name, each]) => ({ ...each, name, setting: `datastores.${name}` })),
   ...cachesAt(context).map(([name, each]) => ({ ...each, name, setting: `backups.${name}` })),
 ];
 
-/** The Regions of a datastore, this one first. The fixed order keeps the templates of all Regions alike. */
+/**
+ * Lists a datastore's Regions, starting with this one. The fixed order keeps the templates consistent across Regions.
+ */
 export const regionsOf = (
   { replicationGroups }: Pick<Datastore, 'replicationGroups'>,
   { region }: RegionContext,
@@ -50,15 +52,15 @@ export const otherRegions = (context: RegionContext): readonly Region[] => [
 ];
 
 /**
- * The ARNs of resources that have fixed names. They are plain text, because references would make stacks or constructs
- * depend on each other. `region` is the Region of the resource.
+ * Builds the ARNs of resources that have fixed names. They are plain strings, because references would create
+ * dependencies between stacks or constructs. `region` is the resource's Region.
  */
 export const arns = ({ config, region: here }: RegionContext) => {
   const { account } = config;
   const { machine } = namesIn(config);
   const partition = partitionOf(here) ?? 'aws';
   const arn = (service: string, region: string, rest: string) => `arn:${partition}:${service}:${region}:${rest}`;
-  // ElastiCache stores every name in lower case, and IAM compares ARNs letter by letter.
+  // ElastiCache stores all names in lowercase, and IAM compares ARNs case-sensitively.
   // https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/IAM.ResourceLevelPermissions.html
   const elastiCache = (region: string, resource: string) =>
     arn('elasticache', region, `${account}:${resource.toLowerCase()}`);
@@ -75,27 +77,27 @@ export const arns = ({ config, region: here }: RegionContext) => {
       arn('states', region, `${account}:execution:${machine(name)}:*`),
     defaultBus: arn('events', here, `${account}:event-bus/default`),
     scheduleGroup: arn('scheduler', here, `${account}:schedule-group/default`),
-    /** A global replication group's ARN has no Region in it. */
+    /** The ARN of a global replication group does not include a Region. */
     globalReplicationGroup: (id: string) => elastiCache('', `globalreplicationgroup:${id}`),
     replicationGroup: (id: string, region: string) => elastiCache(region, `replicationgroup:${id}`),
     snapshot: (name: string) => elastiCache(here, `snapshot:${name}`),
     cluster: (id: string, region: string = here) => elastiCache(region, `cluster:${id}`),
     serverlessCache: (name: string, region: string) => elastiCache(region, `serverlesscache:${name}`),
     serverlessSnapshot: (name: string) => elastiCache(here, `serverlesscachesnapshot:${name}`),
-    /** A setting of a new cluster: `kind` is `subnetgroup`, `parametergroup` or `usergroup`. */
+    /** A resource that a new cluster references. `kind` is `subnetgroup`, `parametergroup` or `usergroup`. */
     cacheSetting: (kind: string, name: string) => elastiCache(here, `${kind}:${name}`),
     ecsService: (service: EcsService) => arn('ecs', here, `${account}:service/${serviceName(service)}`),
     bucket: (name: string) => `arn:${partition}:s3:::${name}`,
     cacheUser: (id: string, region: string) => elastiCache(region, `user:${id}`),
-    /** Any KMS key of this Region, also one that another account shares. */
+    /** Any KMS key in this Region, including keys that other accounts share. */
     anyKey: arn('kms', here, '*:key/*'),
-    /** Any resource of this type in this Region. A shared subnet belongs to another account. */
+    /** Any resource of this type in this Region, in any account, because a shared subnet belongs to another account. */
     anyInEc2: (type: string) => arn('ec2', here, `*:${type}/*`),
     policy: (pathAndName: string) => arn('iam', '', `${account}:policy/${pathAndName}`),
     zone: (id: string) => arn('route53', '', `:hostedzone/${id}`),
   };
 };
 
-/** Whether a datastore of this Region has `announcePrimary`. */
+/** Whether any datastore in this Region has `announcePrimary` enabled. */
 export const isAnnouncing = (context: RegionContext): boolean =>
   datastoresAt(context).some(([, { announcePrimary }]) => announcePrimary);

@@ -16,9 +16,9 @@ import { TaskFunction } from './task-function.ts';
 
 export const hasRestart = ({ config, region }: RegionContext): boolean => servicesIn(config, region).length > 0;
 
-/** Restarts the ECS services of this Region when a host changes. One function serves all datastores and caches. */
+/** Restarts this Region's ECS services when an endpoint changes. One function handles all datastores and caches. */
 export class Restart extends Construct {
-  /** Starts `Restart` every minute. */
+  /** Invokes `Restart` every minute. */
   readonly schedule: Construct;
 
   constructor(scope: Construct, id: string, { context, allow, page }: Granted & Pick<Paging, 'page'>) {
@@ -27,15 +27,15 @@ export class Restart extends Construct {
     const restart = new TaskFunction(this, 'Restart', {
       config,
       functionName: namesIn(config).restart,
-      description: 'Restarts the listed ECS services when a host changes, and pages if a rollout does not end.',
+      description: 'Restarts the listed ECS services when an endpoint changes, and pages if a rollout is stuck.',
       memorySize: 256,
-      // A pass may gather changes for half a minute between two rounds of calls.
+      // A pass may spend half a minute collecting changes between two rounds of calls.
       timeout: Duration.seconds(120),
       ...onlyNow,
       ...untraced,
       may: [allow.readHosts, allow.restartServices, allow.noteRestarts, allow.pagePeople],
     });
-    // CloudFormation gives the role a new name each time that it creates the function.
+    // CloudFormation generates a new role name each time it creates the function.
     if (restart.role) restart.addEnvironment(variables.installation, restart.role.roleName);
 
     this.schedule = new EveryMinute(this, 'EveryMinute', {
@@ -43,15 +43,15 @@ export class Restart extends Construct {
       target: restart,
       input: ScheduleTargetInput.fromObject({}),
     });
-    // EventBridge delivers these events free of charge, and on a best-effort basis.
+    // EventBridge delivers these events free of charge, on a best-effort basis.
     // https://docs.aws.amazon.com/systems-manager/latest/userguide/sysman-paramstore-cwe.html
     new Rule(this, 'HostChanged', {
-      description: 'Has Restart look at a host that was just published.',
+      description: 'Invokes Restart when an endpoint is published.',
       eventPattern: {
         source: ['aws.ssm'],
         detailType: ['Parameter Store Change'],
-        // A bus takes only 30 rules with a wildcard, and the names of many caches would outgrow a pattern. So one
-        // member matches the beginning of the name, and another its end.
+        // An event bus allows only 30 rules with wildcards, and a list of many cache names would exceed the pattern
+        // size limit. Instead, one field matches the start of the name and another matches its end.
         // https://docs.aws.amazon.com/eventbridge/latest/userguide/eb-quota.html
         resources: Match.prefix(arns(context).parameter(names.anyParameter.slice(0, -1))),
         detail: { name: hostMembers.flatMap((member) => Match.suffix(`/${member}`)) },

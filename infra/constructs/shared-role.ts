@@ -2,8 +2,8 @@ import { type AddToPrincipalPolicyResult, type PolicyStatement, Role } from 'aws
 import { partSid } from './grants/grant.ts';
 
 /**
- * The role of several functions. It has each of their statements once. A Deny binds all of them, so only a Deny that
- * all of them declare may be added.
+ * A role that several functions share. Duplicate statements are added only once. A Deny applies to all of the
+ * functions, so add one only if all of them declare it.
  */
 export class SharedRole extends Role {
   private readonly contents = new Set<string>();
@@ -17,7 +17,7 @@ export class SharedRole extends Role {
     return super.addToPrincipalPolicy(statement);
   }
 
-  /** Two functions may have the same grant for different resources, and IAM refuses a policy that repeats an id. */
+  /** Two functions can have the same grant for different resources, and IAM rejects a policy with duplicate Sids. */
   private takeSid(wanted: string): string {
     let index = 0;
     while (this.sids.has(partSid(wanted, index))) index += 1;

@@ -8,14 +8,16 @@ import { SharedRole } from './shared-role.ts';
 
 const inVpc = ['TouchCache', 'FenceCache'];
 
-/** These log every minute, and would bury the lines of a run. */
+/** These functions log every minute and would drown out a run's log lines. */
 const periodic = ['Probe', 'Reconcile', 'WatchCaches', 'MeasureBackups', 'Restart'];
 
 const id = 'Shared';
 
-/** The roles and log groups that the functions of a member Region share with `compact`. Each is created on first use. */
+/**
+ * The roles and log groups that a member Region's functions share when `compact` is set. Each is created on first use.
+ */
 export class Shared extends Construct {
-  /** Undefined without `compact`, and in the stack of the witness, which has only one function. */
+  /** Undefined without `compact`, and in the witness stack, which has only one function. */
   static of(scope: Construct): Shared | undefined {
     return scope.node.scopes.map(({ node }) => node.tryFindChild(id)).find((each) => each instanceof Shared);
   }
@@ -29,12 +31,12 @@ export class Shared extends Construct {
     this.config = config;
   }
 
-  /** The role of a function's class. Undefined if the function keeps a role of its own. */
+  /** Returns the role for a function's privilege class. Undefined if the function keeps its own role. */
   roleOf(scope: Construct, name: string): Role | undefined {
     const assumedBy = new ServicePrincipal('lambda.amazonaws.com');
-    // The id is not that of one cache's role, because removing that cache would replace the role of all.
+    // The ID is not tied to one cache, because removing that cache would replace the role for all of them.
     if (inVpc.includes(name)) {
-      const description = 'The functions in the networks of the caches.';
+      const description = 'The functions that run in the cache VPCs.';
       return this.role('Vpc', () => new SharedRole(this, 'VpcRole', { assumedBy, description }));
     }
     const found = privilegeClasses.find(({ functions }) => functions.includes(name));
@@ -43,7 +45,7 @@ export class Shared extends Construct {
     return this.role(roleId, () => new SharedRole(scope, roleId, { assumedBy, description: found.description }));
   }
 
-  /** The role with this key. Only the first caller creates it. */
+  /** Returns the role with this key, creating it on the first call. */
   role(key: string, create: () => Role): Role {
     const role = this.roles.get(key) ?? create();
     this.roles.set(key, role);

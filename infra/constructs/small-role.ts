@@ -8,11 +8,11 @@ import {
 import type { Construct } from 'constructs';
 
 /**
- * A role that holds its policy itself, which saves one of a stack's 500 resources. Use it only for a policy that does
- * not grow with the configuration: the CDK cannot split this one when it outgrows IAM's limit.
+ * A role with an embedded inline policy, which saves one of a stack's 500 resources. Use it only for a policy that does
+ * not grow with the configuration, because the CDK cannot split the policy if it exceeds the IAM limit.
  *
- * An update from a `Role` adds this policy first, and deletes the old one by its name at the end. So the names must
- * differ, and both policies together must fit into IAM's limit for the inline policies of a role.
+ * An update from a `Role` adds this policy first and deletes the old one by name at the end. The names must therefore
+ * differ, and both policies together must fit within the IAM limit for a role's inline policies.
  */
 export class SmallRole extends Role {
   private readonly document: PolicyDocument;

@@ -11,31 +11,31 @@ import { type RegionContext, subjectsAt } from './region-context.ts';
 
 interface Wanted {
   readonly config: Config;
-  /** Needed if the stack does not know its Region. */
+  /** Required if the stack is Region-agnostic. */
   readonly region?: Region | undefined;
   /** The Regions in which the configuration expects this construct. */
   readonly among: readonly Region[];
 }
 
 /**
- * The account and Region of the stack that holds a construct. Names and grants contain both, so they must match the
- * configuration. Throws an error of one line that says what to correct.
+ * Resolves the account and Region of the stack that contains a construct. Names and grants include both, so they must
+ * match the configuration. Otherwise, throws a one-line error that says what to fix.
  */
 export const stackContext = (scope: Construct, { config, region: named, among }: Wanted): RegionContext => {
-  // The app may have added to the configuration after `defineConfig` checked it.
+  // The app may have modified the configuration after `defineConfig` validated it.
   const tokens = tokensIn(config);
   if (tokens.length > 0) throw new InvalidConfig(tokens.map(problemLine));
 
   const { account, region: found } = Stack.of(scope);
   const region = Token.isUnresolved(found) ? named : found;
   const refuse = (line: string) => new Error(`${scope.node.path}: ${line}`);
-  const remedy = `give the stack env: { account: '${config.account}', region: '${named ?? among[0]}' }`;
+  const remedy = `create the stack with env: { account: '${config.account}', region: '${named ?? among[0]}' }`;
 
-  if (region === undefined) throw refuse(`expected a stack that knows its Region: ${remedy}`);
+  if (region === undefined) throw refuse(`expected a stack with an explicit Region: ${remedy}`);
   if (!Token.isUnresolved(account) && account !== config.account)
-    throw refuse(`expected a stack in account ${config.account}, as the configuration says, got one in ${account}`);
+    throw refuse(`expected a stack in account ${config.account}, as configured, but got one in ${account}`);
   if (!among.includes(region) || (named !== undefined && named !== region))
-    throw refuse(`expected a stack in ${named ?? among.join(' or ')}, as the configuration says, got one in ${region}`);
+    throw refuse(`expected a stack in ${named ?? among.join(' or ')}, as configured, but got one in ${region}`);
   const context = { config, region };
   const [conflict] = neighboursOf(scope, context).flatMap((other) => conflictsOf({ scope, context }, other));
   if (conflict !== undefined) throw refuse(conflict);
@@ -50,34 +50,35 @@ interface Placed {
   readonly context: RegionContext;
 }
 
-/** The app's other constructs of the same kind, in the same account and Region. */
+/** Finds the app's other constructs of the same type in the same account and Region. */
 const neighboursOf = (scope: Construct, { config, region }: RegionContext): readonly Placed[] =>
   scope.node.root.node.findAll().flatMap((other) => {
     const context = other.constructor === scope.constructor ? contexts.get(other) : undefined;
     return context?.region === region && context.config.account === config.account ? { scope: other, context } : [];
   });
 
-/** Why two constructs cannot both be deployed, each reason with its remedy. */
+/** Lists the reasons why two constructs cannot both be deployed, each with its remedy. */
 const conflictsOf = ({ scope, context }: Placed, other: Placed): readonly string[] => {
   const { config, region } = context;
   const { path } = other.scope.node;
   if (config.name === other.context.config.name)
     return [
-      `${region} of account ${config.account} has ${path} already, and their names are fixed: give each configuration a name of its own, or put all datastores into one configuration`,
+      `${region} in account ${config.account} already has ${path}, and the resource names are fixed: give each configuration its own name, or put all datastores in one configuration`,
     ];
   if (Stack.of(scope) === Stack.of(other.scope))
-    return [`this stack has ${path} already: give each deployment a stack of its own`];
+    return [`this stack already has ${path}: give each deployment its own stack`];
   const owner = deploymentText(other.context.config.name);
   const claimed = new Set(claimsAt(other.context).map(({ exportName }) => exportName));
   const taken = new Set(subjectsAt(other.context).map(({ name }) => name));
   return [
     ...claimsAt(context)
       .filter(({ exportName }) => claimed.has(exportName))
-      .map(({ setting, what }) => `${setting}: ${owner} controls ${what} already: keep it in one configuration only`),
+      .map(({ setting, what }) => `${setting}: ${owner} already controls ${what}: keep it in only one configuration`),
     ...subjectsAt(context)
       .filter(({ name }) => taken.has(name))
       .map(
-        ({ setting }) => `${setting}: ${owner} has this name too, and clients find a cache by it: choose another name`,
+        ({ setting }) =>
+          `${setting}: ${owner} also uses this name, and clients find a cache by its name: choose a different name`,
       ),
   ];
 };

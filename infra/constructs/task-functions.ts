@@ -4,9 +4,9 @@ import { isAnnouncing } from './region-context.ts';
 import { type TaskFunction, tasksIn } from './task-function.ts';
 
 /**
- * One function for each Task state of the workflow, by the state's name, with all that it is permitted to do.
+ * Creates one function per Task state of the workflow, keyed by state name, with its permissions.
  *
- * Timeouts are nested: an SDK call ends before its function's timeout, which ends before the state's `TimeoutSeconds`.
+ * Timeouts are nested: an SDK call times out before its function, which times out before the state's `TimeoutSeconds`.
  */
 export const taskFunctions = (
   scope: Construct,
@@ -16,7 +16,7 @@ export const taskFunctions = (
   const task = tasksIn(scope, context);
   const smallTask = tasksIn(scope, { config: context.config, isSmall: true });
 
-  // First, because it creates the role of its class.
+  // Created first, because it creates the role for its privilege class.
   const assessHealth = task('AssessHealth', [
     ...assessOutage(allow),
     allow.changeJournal,
@@ -33,7 +33,9 @@ export const taskFunctions = (
     OpenIncident: smallTask('OpenIncident', [allow.readJournal, allow.changeJournal, allow.describeRuns]),
     AssessHealth: assessHealth,
     RequestApproval: smallTask('RequestApproval', [allow.readJournal, allow.changeJournal, allow.pagePeople]),
-    /** Only `PromoteRegion`, after an outage, and `SwitchOver`, as planned, may change which Region is primary. */
+    /**
+     * Only `PromoteRegion` (after an outage) and `SwitchOver` (planned) have permission to change the primary Region.
+     */
     PromoteRegion: task(
       'PromoteRegion',
       [...assessOutage(allow), allow.changeJournal, allow.promoteThisRegion, allow.pagePeople],
@@ -57,7 +59,10 @@ export const taskFunctions = (
       20,
     ),
     RequestSeparation: smallTask('RequestSeparation', [allow.readJournal, allow.changeJournal, allow.pagePeople]),
-    /** The only function that may remove a cluster from its Global Datastore, if the datastore's policy allows it. */
+    /**
+     * The only function with permission to remove a cluster from its Global Datastore, and only if the datastore's
+     * policy allows it.
+     */
     SeparateRegion: task('SeparateRegion', [...assessOutage(allow), allow.changeJournal, allow.separateThisRegion], 45),
     PublishParameters: task('PublishParameters', [
       allow.readTopologyHere,

@@ -3,7 +3,7 @@ import { AnyPrincipal, PolicyStatement } from 'aws-cdk-lib/aws-iam';
 import { CfnTopicInlinePolicy, CfnTopicPolicy, type ITopic, TopicPolicy } from 'aws-cdk-lib/aws-sns';
 import type { Construct, IConstruct } from 'constructs';
 
-/** The start of the id of each deployment's statement. */
+/** The Sid prefix of each deployment's statement. */
 export const alarmsSid = 'AlarmsPage';
 
 interface Addition {
@@ -13,9 +13,10 @@ interface Addition {
 }
 
 /**
- * Adds a statement to the policy of a topic that belongs to the app. The app finds that policy at once, as the child
- * `Policy` of its topic. A topic has only one policy: of two resources, the one that is deployed last replaces the
- * other. The app may define its own after this construct, so the synthesis moves the statement there.
+ * Adds a statement to the policy of a topic that the app owns. The policy is immediately available to the app as the
+ * topic's `Policy` child. A topic has only one policy, so if two resources define it, the one that is deployed last
+ * wins. The app may define its own policy after this construct, in which case the statement is moved there during
+ * synthesis.
  */
 export const addToTopicPolicy = (scope: Construct, { topic, account, statement }: Addition): void => {
   const hadPolicy = topic.node.tryFindChild('Policy') !== undefined;
@@ -32,7 +33,7 @@ export const addToTopicPolicy = (scope: Construct, { topic, account, statement }
     else
       Annotations.of(scope).addWarningV2(
         'global-datastore-failover:topicPolicy',
-        `${separate.node.path} is the policy of the topic, and stays as it is. No alarm pages unless it allows sns:Publish to cloudwatch.amazonaws.com.`,
+        `${separate.node.path} is the topic policy and was not modified. Alarms cannot page unless it allows sns:Publish for cloudwatch.amazonaws.com.`,
       );
   });
 };
@@ -40,7 +41,7 @@ export const addToTopicPolicy = (scope: Construct, { topic, account, statement }
 const hasOnlyOurStatements = ({ document }: TopicPolicy): boolean =>
   document.toJSON().Statement.every(({ Sid }: { readonly Sid?: string }) => Sid?.startsWith(alarmsSid));
 
-/** Acts once, when the app has defined all its constructs. */
+/** Runs an action once, after the app has defined all of its constructs. */
 const atSynthesis = (scope: Construct, act: () => void): void => {
   let isDone = false;
   Aspects.of(scope).add({
@@ -51,7 +52,7 @@ const atSynthesis = (scope: Construct, act: () => void): void => {
   });
 };
 
-/** Whether this is a policy of the topic, other than the one that the CDK keeps within the topic. */
+/** Whether the construct is a policy for the topic other than the one that the CDK manages inside the topic. */
 const isSeparatePolicy = (construct: IConstruct, topic: ITopic): boolean =>
   !construct.node.scopes.includes(topic) &&
   topicsOf(construct).some((arn) => identityOf(arn) === identityOf(topic.topicArn));
@@ -61,15 +62,18 @@ const topicsOf = (construct: IConstruct): readonly unknown[] => {
   return construct instanceof CfnTopicInlinePolicy ? [construct.topicArn] : [];
 };
 
-/** The resource to which an ARN refers, or else the ARN. Different tokens may refer to one resource. */
+/**
+ * Returns the resource that an ARN refers to, or otherwise the ARN itself. Different tokens can refer to the same
+ * resource.
+ */
 const identityOf = (arn: unknown): unknown => {
   const token = Tokenization.reverse(arn, { failConcat: false });
   return token && Reference.isReference(token) ? token.target : arn;
 };
 
 /**
- * Lets everyone in the account publish, as SNS does by default. The first statement of a policy replaces that default,
- * by which the account's other alarms reach the topic.
+ * Allows everyone in the account to publish, as SNS does by default. Adding the first statement to a policy replaces
+ * that default, which the account's other alarms rely on.
  * https://docs.aws.amazon.com/sns/latest/dg/sns-access-policy-use-cases.html
  */
 const defaultAccess = (topic: ITopic, account: string): PolicyStatement =>

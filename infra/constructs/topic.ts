@@ -11,30 +11,42 @@ import { addToTopicPolicy, alarmsSid } from './topic-policy.ts';
 
 const cloudWatch = new ServicePrincipal('cloudwatch.amazonaws.com');
 
-/** The topics of a Region, by the form in which they get the pages. */
+/** A Region's topics, one for each page format. */
 export interface Topics {
   readonly plain: ITopic;
   readonly pager: ITopic | undefined;
   readonly chat: ITopic | undefined;
 }
 
-/** Topics of your own, in place of ours. Each must be a standard topic in the Region of the stack. */
+/** Your own topics, to use instead of new ones. Each must be a standard topic in the stack's Region. */
 export interface TopicProps {
-  /** The topic for all pages, as text. @default - a new topic `failover` */
+  /**
+   * The topic that receives all pages as plain text.
+   * @default - a new topic named `failover`
+   */
   readonly topic?: ITopic;
-  /** The topic for a pager. @default - a new topic `failover-pager` if the configuration says `pager`, or none */
+  /**
+   * The topic for a pager.
+   * @default - a new topic named `failover-pager` if `pager` is enabled, and otherwise none
+   */
   readonly pagerTopic?: ITopic;
-  /** The topic for a chat. @default - a new topic `failover-chat` if the configuration says `chat`, or none */
+  /**
+   * The topic for chat.
+   * @default - a new topic named `failover-chat` if `chat` is enabled, and otherwise none
+   */
   readonly chatTopic?: ITopic;
 }
 
-/** The topics that page people: those that are given, and new ones for the rest that the configuration asks for. */
+/**
+ * Returns the paging topics. Uses the topics that were provided, and creates any others that the configuration
+ * requires.
+ */
 export const pagingTopics = (scope: Construct, context: RegionContext, given: TopicProps = {}): Topics => {
   const { pageTo, pager, chat } = context.config;
   const own = [given.topic, given.pagerTopic, given.chatTopic].flatMap((each) => each?.topicArn ?? []);
   if (new Set(own).size < own.length)
     throw new Error(
-      `${scope.node.path}: expected different topics as topic, pagerTopic and chatTopic, because each gets the pages in another form`,
+      `${scope.node.path}: expected different topics as topic, pagerTopic and chatTopic, because each receives pages in a different format`,
     );
   const topicAs = (prop: keyof TopicProps, id: string): ITopic =>
     topicOf(scope, { context, prop, id, given: given[prop] });
@@ -55,8 +67,8 @@ interface Wanted {
 }
 
 /**
- * The given topic, or a new one. The policy must allow this product's alarms to publish. With `enforceSSL` alone, it
- * would only contain a Deny, and CloudWatch could not publish.
+ * Returns the provided topic or creates a new one. Its policy must allow this product's alarms to publish. With
+ * `enforceSSL` alone, the policy would contain only a Deny, and CloudWatch could not publish.
  */
 const topicOf = (scope: Construct, { context, prop, id, given }: Wanted): ITopic => {
   const { account, name } = context.config;
@@ -67,7 +79,7 @@ const topicOf = (scope: Construct, { context, prop, id, given }: Wanted): ITopic
   const topic = given ?? new Topic(scope, id, { topicName: own[prop], enforceSSL: true });
   const { alarm } = arns(context);
   const statement = new PolicyStatement({
-    // Deployments may share a topic, and SNS refuses two statements with one id.
+    // Deployments can share a topic, and SNS rejects duplicate Sids.
     sid: `${alarmsSid}${name ?? ''}`,
     principals: [cloudWatch],
     actions: ['sns:Publish'],
@@ -84,17 +96,17 @@ const topicOf = (scope: Construct, { context, prop, id, given }: Wanted): ITopic
   return topic;
 };
 
-/** Why no page would reach people through this topic. */
+/** Explains why pages could not be delivered through this topic, if there is a reason. */
 const whyUnfit = ({ env, fifo }: ITopic, { region }: RegionContext): string | undefined => {
   if (!Token.isUnresolved(env.region) && env.region !== region)
-    return `expected a topic in ${region}, because a Region must page while the others are down; got one in ${env.region}`;
+    return `expected a topic in ${region}, because a Region must be able to page while the others are down; got one in ${env.region}`;
   return fifo
     ? 'expected a standard topic, because alarms and pages have no message group; got a FIFO topic'
     : undefined;
 };
 
 /**
- * Whoever publishes to an encrypted topic needs its key, and only the key's policy can give it to CloudWatch.
+ * Publishing to an encrypted topic requires access to its key, and only the key policy can grant that to CloudWatch.
  * https://repost.aws/knowledge-center/cloudwatch-configure-alarm-sns
  */
 const letAlarmsUse = (scope: Construct, key: IKey): void => {
@@ -104,7 +116,7 @@ const letAlarmsUse = (scope: Construct, key: IKey): void => {
   Annotations.of(scope).addWarningV2(
     'global-datastore-failover:topicKey',
     key.keyArn.endsWith('alias/aws/sns')
-      ? 'No alarm will page: CloudWatch cannot use the key alias/aws/sns of the topic. Encrypt the topic with a key of your own.'
-      : `The key of the topic is imported, so its policy stays as it is. No alarm pages unless that allows ${actions.join(' and ')} to cloudwatch.amazonaws.com. CloudWatch can never use alias/aws/sns.`,
+      ? 'Alarms cannot page, because CloudWatch cannot use the topic key alias/aws/sns. Encrypt the topic with a customer managed key.'
+      : `The topic key is imported, so its policy was not modified. Alarms cannot page unless that policy allows ${actions.join(' and ')} for cloudwatch.amazonaws.com. CloudWatch can never use alias/aws/sns.`,
   );
 };

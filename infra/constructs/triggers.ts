@@ -9,7 +9,7 @@ import type { Granted } from './grants/vocabulary.ts';
 import { arns, datastoresAt } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
-/** The alarms of each datastore, and `ReceiveAlarm`, which they invoke to start the workflow. */
+/** Each datastore's alarms, and the `ReceiveAlarm` function that they invoke to start the workflow. */
 export class Triggers extends Construct {
   readonly receiveAlarm: TaskFunction;
 
@@ -17,8 +17,9 @@ export class Triggers extends Construct {
     super(scope, id);
     this.receiveAlarm = new TaskFunction(this, 'ReceiveAlarm', {
       config: context.config,
-      description: 'Reads an alarm back and starts the workflow if it is ours and still true.',
-      // After an hour an event is outdated: `Reconcile` checks every minute. A dropped event raises `alarms-dropped`.
+      description: 'Verifies an alarm and starts the workflow if the alarm is known and still active.',
+      // An event is stale after an hour, because `Reconcile` checks every minute. A dropped event triggers
+      // `alarms-dropped`.
       maxEventAge: Duration.hours(1),
       retryAttempts: 2,
       may: [allow.readAlarmsHere, allow.readSwitch, allow.readOwnEndpoint, allow.startRuns],

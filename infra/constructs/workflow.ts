@@ -18,15 +18,18 @@ import type { TaskFunction } from './task-function.ts';
 
 export interface WorkflowProps {
   readonly context: RegionContext;
-  /** The name of the workflow, and of its definition in `state-machines/`. */
+  /** The name of the workflow and of its definition in `state-machines/`. */
   readonly name: string;
-  /** Creates the functions of its Task states, by the names of the states. */
+  /** Creates the functions for the workflow's Task states, keyed by state name. */
   readonly tasks: (scope: Construct) => Readonly<Record<string, TaskFunction>>;
-  /** Lets the state machine page people without a function, through `${Topic}`. @default - it cannot */
+  /**
+   * Allows the state machine to send pages directly to `${Topic}`, without a function.
+   * @default - not allowed
+   */
   readonly page?: Grant;
 }
 
-/** A state machine and the functions of its Task states. It may invoke only these functions. */
+/** A state machine and the functions for its Task states. It has permission to invoke only these functions. */
 export class Workflow extends Construct {
   readonly stateMachine: StateMachine;
 
@@ -50,12 +53,12 @@ export class Workflow extends Construct {
     for (const { because: _, ...statement } of page?.statements ?? []) role.addToPolicy(new PolicyStatement(statement));
     acknowledgeWildcard(role, {
       resources: ['*'],
-      because: 'The delivery of logs and X-Ray traces is granted to Step Functions on * only.',
+      because: 'Step Functions requires * to deliver logs and X-Ray traces.',
     });
 
     this.stateMachine = new StateMachine(this, 'StateMachine', {
       stateMachineName,
-      // The definition is inlined, so that templates and diffs show it.
+      // The definition is inlined so that it appears in templates and diffs.
       definitionBody: DefinitionBody.fromString(definitionOf(name, context)),
       definitionSubstitutions: {
         ...(page && { Topic: page.environment?.[variables.topicArn] ?? '' }),
@@ -64,15 +67,14 @@ export class Workflow extends Construct {
       role,
       logs: {
         destination: new LogGroup(this, 'Log', {
-          // With this prefix, the log group takes no space in the account's policy for log deliveries, which is limited
-          // in size.
+          // With this prefix, the log group does not use space in the account's size-limited policy for log deliveries.
           // https://docs.aws.amazon.com/step-functions/latest/dg/bp-cwl.html
-          // The log group of `failover` keeps its generated name, because a new name would delete the existing log.
+          // The `failover` log group keeps its generated name, because renaming it would delete the existing logs.
           ...(name !== names.stateMachine && { logGroupName: `/aws/vendedlogs/states/${stateMachineName}` }),
           ...logLifetime(context.config),
         }),
         level: LogLevel.ALL,
-        // Inputs contain the tokens that answer requests for approval. The execution's history has the full data.
+        // Inputs contain the task tokens for approval requests. The execution history has the full data.
         includeExecutionData: false,
       },
       tracingEnabled: true,
@@ -80,12 +82,15 @@ export class Workflow extends Construct {
   }
 }
 
-/** Above this, a template may come near its limit of 1 MB. A definition's white space and comments then make room for the exports. */
+/**
+ * Above this count, a template can approach its 1 MB limit, so the definition's white space and comments are removed to
+ * make room for the exports.
+ */
 const maxSubjectsIndented = 20;
 
 const definitionOf = (name: string, context: RegionContext): string => {
   const written = readFileSync(path.join(root, 'state-machines', `${name}.asl.json`), 'utf8');
-  // cfn-lint reports an ARN with a placeholder for its partition as an error.
+  // cfn-lint reports an error for an ARN that has a placeholder for its partition.
   const definition = written
     .replace(/\$\{Partition\}/g, arns(context).partition)
     .replace(/\$\{GdfStatus\}/g, print(context.config, gdf('status')));

@@ -11,16 +11,17 @@ import { descriptionIn, metricOf, type Paging, perMinute } from './parts.ts';
 
 interface Measured extends Paging {
   readonly caches: readonly (readonly [string, BackedUpCache])[];
-  /** The function `MeasureBackups`. */
+  /** The `MeasureBackups` function. */
   readonly measure: IFunction;
 }
 
 /**
- * `backup-age` pages if the newest backup is too old, or if its age is no longer measured. A new alarm, which has no
- * data yet, does not page.
+ * `backup-age` pages if the latest backup is too old or its age is no longer being measured. A new alarm that has no
+ * data yet does not page.
  *
- * A Region that returns has no data for any cache. So with `fewerWakes: 'grouped'`, only the first alarm wakes people for
- * missing data. That covers a function that does not run. `backups-unmeasured` covers one that fails for another cache.
+ * A recovering Region has no data for any cache, so with `fewerWakes: 'grouped'`, only the first alarm opens an
+ * incident for missing data. That alarm covers a function that is not running. `backups-unmeasured` covers a function
+ * that is failing for another cache.
  */
 export const pageOnBackupAges = (scope: Construct, measured: Measured): void => {
   const { caches, page, config } = measured;
@@ -40,7 +41,7 @@ export const pageOnBackupAges = (scope: Construct, measured: Measured): void => 
   if (isGrouped) pageIfUnmeasured(scope, measured);
 };
 
-/** A measurement that fails is repeated every five minutes, and fails each of those invocations. */
+/** A failed measurement is retried every five minutes, and each of those invocations fails. */
 const pageIfUnmeasured = (scope: Construct, { measure, page, config }: Measured): void => {
   const trouble = 'backups-unmeasured';
   const alarm = new Alarm(scope, 'Unmeasured', {
@@ -56,8 +57,8 @@ const pageIfUnmeasured = (scope: Construct, { measure, page, config }: Measured)
 };
 
 /**
- * If the last function of a backup or a restore fails, its workflow itself pages, as text only. `backups-unreported`
- * and `restores-unreported` bring that news to the pager and the chat.
+ * If the last function in a backup or restore fails, the workflow itself sends a page, but only as plain text.
+ * `backups-unreported` and `restores-unreported` also notify the pager and chat.
  */
 export const pageIfUnreported = (
   scope: Construct & Readonly<Record<'backup' | 'restore', StateMachine>>,

@@ -8,28 +8,36 @@ import { namesIn } from '../../../functions/contract/deployment.ts';
 import { ofOperation } from './descriptions.ts';
 import { type Delay, descriptionIn } from './parts.ts';
 
-/** The first checks of a Region that returns need two minutes to reach CloudWatch. A dead `Probe` must wake within 12. */
+/**
+ * A recovering Region's first checks take two minutes to reach CloudWatch. A dead `Probe` must open an incident within
+ * 12 minutes.
+ */
 const wait = Duration.seconds(270);
 
 interface ChecksStopped {
   readonly delay: Delay;
-  /** Call this when every dead man's switch was given to `delay`. */
+  /** Call this after every dead man's switch has been passed to `delay`. */
   readonly addAlarm: (beside: Beside) => void;
 }
 
 interface Beside {
-  /** An alarm that hardly ever fires: nobody is woken while it does. */
+  /** An alarm that almost never fires. While it does, no incident is opened. */
   readonly suppressor: IAlarm;
-  /** `caches-unwatched` and `services-unwatched` have no data until these exist, so the wait must not begin earlier. */
+  /**
+   * `caches-unwatched` and `services-unwatched` have no data until these schedules exist, so the wait must not start
+   * earlier.
+   */
   readonly schedules: readonly Construct[];
 }
 
 /**
- * With `fewerWakes`, the alarm `checks-stopped` wakes people in place of a Region's dead man's switches. Those fire when
- * the Region returns from an outage. A longer evaluation would not help, because all of its periods may lie in the outage.
+ * With `fewerWakes`, the `checks-stopped` alarm opens an incident instead of a Region's dead man's switches, which fire
+ * when the Region recovers from an outage. A longer evaluation would not help, because all of its periods could fall
+ * within the outage.
  *
- * CloudWatch delays actions only for a composite alarm that waits for a suppressor. Such an alarm needs no function, and
- * so it still works when none runs. There is one for each Region, because each takes US$ 0.50 a month and a resource.
+ * CloudWatch can delay actions only for a composite alarm that waits for a suppressor. Such an alarm does not depend on
+ * a function, so it works even when no function is running. There is only one per Region, because each costs US$ 0.50
+ * per month and adds a resource.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/Create_Composite_Alarm_Suppression.html
  */
 export const checksStopped = (

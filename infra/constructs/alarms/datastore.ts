@@ -25,24 +25,26 @@ export interface DatastoreAlarmsProps extends Paging {
 }
 
 /**
- * The alarms of one datastore. Missing data does not count against a primary.
+ * The alarms for one datastore. Missing data is not treated as a primary failure.
  *
- * | alarm                                | action                                                       |
- * |--------------------------------------|--------------------------------------------------------------|
- * | `data-arriving`, `primary-reachable` | none: they are the inputs of the two composite alarms        |
- * | `primary-down` (composite)           | starts the workflow; pages unless there are game days       |
- * | `replication-broken` (composite)     | pages                                                        |
- * | `probe-ran`                          | pages, also if data is missing                               |
+ * | alarm                                | action                                                  |
+ * |--------------------------------------|---------------------------------------------------------|
+ * | `data-arriving`, `primary-reachable` | none: they are the inputs of the two composite alarms   |
+ * | `primary-down` (composite)           | starts the workflow; pages unless game days are enabled |
+ * | `replication-broken` (composite)     | pages                                                   |
+ * | `probe-ran`                          | pages, including when data is missing                   |
  *
- * With `wakeOnCompositeAlarms: false`, the pager's topic does not get the composite alarms. With `fewerWakes`, it gets
- * `checks-stopped` instead of `probe-ran`.
+ * With `wakeOnCompositeAlarms: false`, the pager topic does not receive the composite alarms. With `fewerWakes`, it
+ * receives `checks-stopped` instead of `probe-ran`.
  */
 export class DatastoreAlarms extends Construct {
   constructor(scope: Construct, id: string, props: DatastoreAlarmsProps) {
     super(scope, id);
     const { name, datastore, config, page } = props;
     const period = Duration.seconds(probeIntervalSeconds[datastore.profile]);
-    /** In alarm when two of three periods are bad. `MAXIMUM`, because one good check makes its period good. */
+    /**
+     * Fires when two out of three periods are bad. Uses `MAXIMUM`, because one good check makes the whole period good.
+     */
     const twoOfThree = { evaluationPeriods: 3, datapointsToAlarm: 2, treatMissingData: TreatMissingData.MISSING };
 
     const evidence = [
@@ -67,7 +69,7 @@ export class DatastoreAlarms extends Construct {
         ...twoOfThree,
       }),
     ];
-    // Three minutes in every profile: one minute without data can lie between two invocations of Probe.
+    // Three minutes in every profile, because there can be one minute without data between two Probe invocations.
     const ran = new Alarm(this, 'ProbeRan', {
       alarmName: names.probeRanAlarm(name),
       alarmDescription: descriptionIn(config, { section: 'probe-ran', advice: ofDatastore(name)['probe-ran'] }),
@@ -85,14 +87,14 @@ export class DatastoreAlarms extends Construct {
 }
 
 /**
- * A new alarm that counts missing data as breaching would page before the first check. The warm-up ends as soon as there
- * is data. It is set by name, because older releases of the CDK lack the property.
+ * A new alarm that treats missing data as breaching would page before the first check. The warm-up ends as soon as data
+ * arrives. It is set with an override, because older CDK releases do not have the property.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarm-warm-up.html
  */
 const waitForFirstData = ({ node }: Alarm): void => {
   const alarm = node.defaultChild as CfnAlarm;
   alarm.addPropertyOverride('WarmUpConfiguration', { WarmUpPeriodDurationInMinutes: 10 });
-  // cfn-lint 1.51 does not know the property either, and would stop a user's pipeline.
+  // cfn-lint 1.51 does not recognise the property either and would fail a user's pipeline.
   alarm.addMetadata('cfn-lint', { config: { ignore_checks: ['E3002'] } });
 };
 
@@ -105,16 +107,16 @@ const compositeAlarms = (
   const noData = `ALARM("${names.dataArrivingAlarm(name)}")`;
   const reachable = `OK("${names.primaryReachableAlarm(name)}")`;
 
-  // NOT OK instead of ALARM: if this network cannot tell whether the primary is reachable, the workflow must still
-  // start and assess the outage.
+  // Uses NOT OK instead of ALARM, because the workflow must still start and assess the outage if this network cannot
+  // determine whether the primary is reachable.
   const primaryDown = new CompositeAlarm(scope, 'PrimaryDown', {
     compositeAlarmName: names.primaryDownAlarm(name),
     alarmDescription: descriptionIn(config, { section: 'primary-down', advice: ofDatastore(name)['primary-down'] }),
     alarmRule: AlarmRule.fromString(`${noData} AND NOT ${reachable}`),
   });
   primaryDown.addAlarmAction(receive);
-  // For a pager that reads only CloudWatch's messages, this is the one page of a lost primary. A game day forces this
-  // alarm while nothing is wrong, and must wake nobody.
+  // For a pager that accepts only CloudWatch messages, this is the only page about a failed primary. A game day forces
+  // this alarm while nothing is wrong, and that must not open an incident.
   if (datastore.gameDays === undefined) page(primaryDown);
 
   const replicationBroken = new CompositeAlarm(scope, 'ReplicationBroken', {

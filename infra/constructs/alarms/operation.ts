@@ -15,9 +15,9 @@ export interface OperationAlarmsProps extends Paging {
   readonly receiveAlarm: IFunction;
 }
 
-/** Alarms on the orchestrator itself, for failures that the functions could not report. All of them page. */
+/** Alarms on the orchestrator itself, for failures that the functions cannot report. All of them page. */
 export class OperationAlarms extends Construct {
-  /** The alarm that is the least likely to fire, and then only for a minute. */
+  /** The alarm that is least likely to fire. If it does, it stays active for only a minute. */
   readonly timedOut: Alarm;
 
   constructor(scope: Construct, id: string, props: OperationAlarmsProps) {
@@ -46,7 +46,7 @@ export class OperationAlarms extends Construct {
       pageOn('GameDaysFailed', 'game-days-failed', atOnce(gameDay.metricFailed(perMinute)));
       pageOn('GameDaysAborted', 'game-days-aborted', atOnce(gameDay.metricAborted(perMinute)));
     }
-    // Lambda drops an event after the last retry, or when it is too old.
+    // Lambda drops an event after the last retry or when the event is too old.
     // https://docs.aws.amazon.com/lambda/latest/dg/monitoring-metrics-types.html
     pageOn('AlarmsDropped', 'alarms-dropped', atOnce(receiveAlarm.metric('AsyncEventsDropped', perMinute)));
     pageOn('ReconcileFailing', 'reconcile-failing', { metric: reconcile.metricErrors(perMinute), ...threeOfFive });

@@ -7,24 +7,28 @@ import type { Config } from '../../../functions/contract/config.ts';
 import { metrics } from '../../../functions/contract/names.ts';
 import type { Topics } from '../topic.ts';
 
-/** Makes an alarm page people. */
+/** Adds the paging actions to an alarm. */
 type PageOn = (alarm: AlarmBase, when?: When) => void;
 
 interface When {
-  /** It also pages when it has no data. `quiet`: the pager does not get that state. */
+  /** Also pages when the alarm has no data. With `quiet`, that state is not sent to the pager. */
   readonly withoutData?: true | 'quiet';
-  /** The state in which a dead man's switch says that checks have stopped. A Region that returns shows it for a while. */
+  /**
+   * The state in which a dead man's switch indicates that checks have stopped. A recovering Region stays in it for a
+   * while.
+   */
   readonly stoppedIn?: PagedState;
 }
 
 type PagedState = AlarmState.ALARM | AlarmState.INSUFFICIENT_DATA;
 
-/** Takes over a dead man's switch, and wakes people only if its state lasts. */
+/** Takes over paging for a dead man's switch, and opens an incident only if the state persists. */
 export type Delay = (alarm: AlarmBase, state: PagedState) => void;
 
 /**
- * Every topic gets the alarm, but the pager may be spared the composite ones, and may get stopped checks through
- * `delay`. The pager and the chat also get the `OK`, which resolves the incident.
+ * Creates the function that adds paging actions. Every topic receives the alarm, except that the pager can be exempt
+ * from composite alarms and can receive stopped checks through `delay`. The pager and chat also receive the `OK`, which
+ * resolves the incident.
  */
 export const pageThrough =
   (
@@ -39,19 +43,19 @@ export const pageThrough =
     alarm.addAlarmAction(...actionsOf(plain, pagerIn(AlarmState.ALARM), chat));
     const pagerWithoutData = withoutData === 'quiet' ? undefined : pagerIn(AlarmState.INSUFFICIENT_DATA);
     if (withoutData) alarm.addInsufficientDataAction(...actionsOf(plain, pagerWithoutData, chat));
-    // The pager keeps the `OK` of a delayed alarm: its incident may be from before the setting was turned on.
+    // The pager still receives the `OK` of a delayed alarm, because its incident may predate the setting.
     const resolving = actionsOf(mayWake ? pager : undefined, chat);
     if (resolving.length > 0) alarm.addOkAction(...resolving);
     if (stoppedIn) delay?.(alarm, stoppedIn);
   };
 
-/** What an alarm needs to page people. */
+/** The properties that an alarm needs for paging. */
 export interface Paging {
   readonly page: PageOn;
   readonly config: Config;
 }
 
-/** An alarm's description: the advice for its deployment, and the link to its own section of the runbook. */
+/** Builds an alarm's description from the advice for its deployment and a link to its runbook section. */
 export const descriptionIn = (
   config: Config,
   { section, advice }: { readonly section: string; readonly advice: Advice },
@@ -59,10 +63,10 @@ export const descriptionIn = (
 
 export const perMinute = { period: Duration.minutes(1), statistic: Stats.SUM };
 
-/** For a function that runs every minute: its next run makes up for a single failure. */
+/** For a function that runs every minute, where the next run makes up for a single failure. */
 export const threeOfFive = { evaluationPeriods: 5, datapointsToAlarm: 3 };
 
-/** One of this project's metrics, for the datastore or cache `name`. */
+/** Creates one of this project's metrics for the datastore or cache `name`. */
 export const metricOf = (
   metricName: string,
   { name, ...aggregation }: { readonly name: string; readonly period: Duration; readonly statistic: string },

@@ -13,9 +13,9 @@ interface Props extends Paging {
 }
 
 /**
- * Pages while a function fails, and when it stops running: `Errors` has a value for each invocation, and a throttled
- * request is none. Missing data is not breaching, or each first deployment would page. A new alarm begins in
- * `INSUFFICIENT_DATA`, so it pages that state only after it has had data.
+ * Pages while a function is failing and when it stops running. `Errors` has a data point for each invocation, and a
+ * throttled request is not an invocation. Missing data is not treated as breaching, because every first deployment
+ * would page. A new alarm starts in `INSUFFICIENT_DATA`, so it pages for that state only after it has had data.
  * https://docs.aws.amazon.com/lambda/latest/dg/monitoring-metrics-types.html
  */
 export const pageIfUnwatched = (scope: Construct, { watch, trouble, page, config }: Props): void =>

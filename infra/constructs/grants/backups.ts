@@ -36,17 +36,20 @@ import {
 import { restoreClusters } from './restores.ts';
 import { namedByTime, snapshotGrants } from './snapshots.ts';
 
-/** A bucket's name belongs to whoever creates it first, also again after it was deleted. */
+/**
+ * Restricts access to this account's buckets, because anyone can claim a bucket name that is unused or has been
+ * deleted.
+ */
 export const inOwnAccount = ({ config }: RegionContext) => ({ StringEquals: { 's3:ResourceAccount': config.account } });
 
 const usesIam = ({ access: { auth } }: BackedUpCache): boolean => auth !== 'none' && 'iam' in auth;
 
-/** All permissions for caches without a standby, by name. */
+/** All permissions for caches without a standby, keyed by name. */
 export const backupGrants = (context: RegionContext) => {
   const { config, region } = context;
   const arn = arns(context);
   const caches = cachesAt(context);
-  // A datastore's member is backed up under the name of a cache that has another id here.
+  // A datastore member is backed up under the name of a cache that has a different ID in this Region.
   const members = caches.flatMap(([, cache]) =>
     sourcesIn(config, cache, region).flatMap((id) => (idsIn(cache, region).includes(id) ? [] : [{ id, cache }])),
   );
@@ -68,18 +71,18 @@ export const backupGrants = (context: RegionContext) => {
     caches.flatMap(([name]) => of.map((each) => arn.parameter(names.endpointParameter(name), each)));
   const anyEndpoint = (of: readonly string[]) =>
     [...new Set(of)].map((each) => arn.parameter(names.endpointParameter('*'), each));
-  /** A grant that only reads. With many caches, it has `patterns` in place of its list. */
+  /** Creates a read-only grant. With many caches, it uses `patterns` instead of a list of ARNs. */
   const reads = (statement: Statement, patterns: string[]): Grant =>
     grant(hasManyCaches(context) ? { ...statement, resources: patterns, because: onePattern } : statement);
   const describe = (sid: string, clusters: readonly Cluster[]): Grant =>
     reads({ sid, ...describing(context, clusters) }, describing(context, clusters, { isPattern: true }).resources);
-  const longList = 'A list of the plain parameters could outgrow the policy. No parameter of ours holds a secret.';
+  const longList = 'Listing the plain parameters could exceed the policy size limit. None of them contains a secret.';
   const readParameters = { sid: 'ReadCacheEndpoints', actions: ['ssm:GetParameters'] };
   const readEndpoints = reads({ ...readParameters, resources: endpoints(regions) }, anyEndpoint(regions));
 
   return {
     readClusters: describe('ReadClusters', [...clustersAt(context), ...members.map(({ id }) => ({ region, id }))]),
-    /** With many caches, `readClusters` allows this. */
+    /** With many caches, `readClusters` already covers this. */
     readTests: describe('ReadTestClusters', hasManyCaches(context) ? [] : tests),
     connectToTests: grant({
       sid: 'ConnectToTestClusters',
@@ -106,7 +109,7 @@ export const backupGrants = (context: RegionContext) => {
       'ReadOtherClusters',
       caches.flatMap(([, cache]) => clustersOf(cache)).filter((each) => each.region !== region),
     ),
-    /** A cluster's own Region confirms that it is down, and counts its keys. */
+    /** A cluster's own Region confirms that the cluster is down and counts its keys. */
     touchCaches: touchCaches('TouchBackedUpCaches', { caches, context, everywhere: true }),
     useCredentials: useCredentials(
       caches.map(([, cache]) => cache),
@@ -124,7 +127,7 @@ export const backupGrants = (context: RegionContext) => {
           because: longList,
         })
       : readEndpoints,
-    /** With `ecsServices`, a publication writes only the plain parameters that differ. */
+    /** With `ecsServices`, publishing writes only the plain parameters that have changed. */
     readCacheCopiesToWrite: grant({
       sid: 'ReadCacheCopiesToWrite',
       actions: ['ssm:GetParameters'],
@@ -143,7 +146,7 @@ export const backupGrants = (context: RegionContext) => {
     ),
 
     ...snapshotGrants(context),
-    /** A listing has the size and the ETag of each file, so nobody needs to read the data for them. */
+    /** A listing includes each file's size and ETag, so the functions do not need to read the data. */
     readBackups: together(
       grant({ sid: 'ListBackups', actions: ['s3:ListBucket'], resources: [own, copies], conditions }),
       grant({
@@ -154,7 +157,9 @@ export const backupGrants = (context: RegionContext) => {
         resources: [`${own}/*.json`, `${copies}/*.json`],
       }),
     ),
-    /** A dry run names a newer backup whose copy has not arrived. One statement takes less of the policy than two. */
+    /**
+     * A dry run reports a newer backup that has not been replicated yet. One statement uses less policy space than two.
+     */
     readOtherBackups: grant({
       sid: 'ReadOtherBackups',
       actions: ['s3:ListBucket', 's3:GetObject'],
@@ -162,7 +167,7 @@ export const backupGrants = (context: RegionContext) => {
       because,
       resources: others.flatMap((bucket) => [bucket, `${bucket}/*.json`]),
     }),
-    /** A dry run says whether the DNS record could follow. */
+    /** A dry run reports whether the DNS record could be updated. */
     checkRecords: reads(
       {
         sid: 'CheckRecords',
@@ -171,7 +176,7 @@ export const backupGrants = (context: RegionContext) => {
       },
       zones.length > 1 ? [arn.zone('*')] : zones.map(arn.zone),
     ),
-    /** ElastiCache loads only files that its caller may read. */
+    /** ElastiCache loads only files that the caller has permission to read. */
     loadBackups: grant({
       sid: 'LoadBackups',
       actions: ['s3:GetObject'],
@@ -189,14 +194,14 @@ export const backupGrants = (context: RegionContext) => {
       sid: 'NoteRestores',
       actions: ['s3:PutObject'],
       conditions,
-      because: 'One pattern stands for the same file of every cache.',
+      because: 'One pattern matches the same file for every cache.',
       resources: [`${own}/${restoresKey('*')}`],
     }),
     noteProofs: grant({
       sid: 'NoteProofs',
       actions: ['s3:PutObject'],
       conditions,
-      because: 'One pattern stands for the same file of every cache.',
+      because: 'One pattern matches the same file for every cache.',
       resources: isProving ? [`${own}/${proofKey('*')}`] : [],
     }),
     startBackups: grant(
@@ -210,12 +215,12 @@ export const backupGrants = (context: RegionContext) => {
       because,
       resources: [`${own}/*`, `${copies}/*`],
     }),
-    /** Find out whether a restore is under way, in any Region of the caches. */
+    /** Check whether a restore is in progress in any of the caches' Regions. */
     readRestores: grant({
       sid: 'ReadRestores',
       actions: ['states:ListExecutions', 'states:DescribeExecution'],
       resources: regions.flatMap((each) => [arn.workflow(names.restore, each), arn.executionsOf(names.restore, each)]),
-      because: 'An execution is named when it starts; these are the executions of our state machine only.',
+      because: 'Execution names are not known in advance. The pattern matches only this state machine.',
     }),
     restoreClusters: restoreClusters(context),
     readPrerequisites: readPrerequisites(context),
@@ -234,7 +239,9 @@ export const backupGrants = (context: RegionContext) => {
 };
 export type BackupGrants = ReturnType<typeof backupGrants>;
 
-/** The parameters that clients of a cache read. A cache has no switch and no acknowledgement beside them. */
+/**
+ * The parameters that a cache's clients read. A cache has no switch or acknowledgement parameter under the same path.
+ */
 const publishedOf = (context: RegionContext, [name, cache]: readonly [string, BackedUpCache]): string[] => {
   const copies = copiedMembers(cache).map((member) => names.plainParameter(name, member));
   return copies.length > 0 && isLarge(context)

@@ -8,7 +8,7 @@ import { type Grant, grant, together } from './grant.ts';
 import { arnOf } from './kinds.ts';
 import { listsOwnNames, nameOrPattern } from './own-names.ts';
 
-/** Permissions for ElastiCache's API and for the caches themselves. */
+/** Permissions for the ElastiCache API and for the caches themselves. */
 export const cacheGrants = (context: RegionContext) => {
   const arn = arns(context);
   const here = datastoresAt(context);
@@ -17,7 +17,7 @@ export const cacheGrants = (context: RegionContext) => {
     actions: ['elasticache:DescribeGlobalReplicationGroups'],
     resources: ['*'],
     conditions: { StringEquals: { 'aws:RequestedRegion': regions } },
-    because: 'The guide lists both the group and * for this read; only * is sure to answer.',
+    because: 'The documentation lists both the group and * for this action. Only * is certain to work.',
   });
   const { statements: describeOwnMember } = grant({
     sid: 'ReadOwnMember',
@@ -28,11 +28,11 @@ export const cacheGrants = (context: RegionContext) => {
   });
 
   return {
-    /** Read only the roles, from the API of every member Region. */
+    /** Read only the roles, through the API in every member Region. */
     readRoles: { statements: [describeGroups('ReadRoles', [context.region, ...otherRegions(context)])] },
-    /** Read the roles and this Region's own cluster, from the API of this Region only. */
+    /** Read the roles and the local cluster, through this Region's API only. */
     readTopologyHere: { statements: [describeGroups('ReadRolesHere', [context.region]), ...describeOwnMember] },
-    /** The one call that changes which Region is primary, at this Region's endpoint only. */
+    /** The only call that changes the primary Region. Allowed only at this Region's endpoint. */
     promoteThisRegion: grant({
       sid: 'PromoteThisRegion',
       actions: ['elasticache:FailoverGlobalReplicationGroup'],
@@ -40,8 +40,8 @@ export const cacheGrants = (context: RegionContext) => {
       conditions: { StringEquals: { 'aws:RequestedRegion': context.region } },
     }),
     /**
-     * The last resort: remove a cluster from its Global Datastore. Only if the datastore's policy allows it, and only
-     * at this Region's endpoint.
+     * Remove a cluster from its Global Datastore as a last resort. Allowed only if the datastore's policy permits it,
+     * and only at this Region's endpoint.
      */
     separateThisRegion: grant({
       sid: 'SeparateThisRegion',
@@ -51,26 +51,29 @@ export const cacheGrants = (context: RegionContext) => {
         .map(([, { globalReplicationGroupId }]) => arn.globalReplicationGroup(globalReplicationGroupId)),
       conditions: { StringEquals: { 'aws:RequestedRegion': context.region } },
     }),
-    /** Read the clusters of all member Regions. A parameter counts only if the API of its Region confirms it. */
+    /** Read the clusters in all member Regions. A parameter is trusted only if its Region's API confirms it. */
     readMembers: grant({
       sid: 'ReadMembers',
       actions: ['elasticache:DescribeReplicationGroups'],
       resources: [context.region, ...otherRegions(context)].map((region) => arn.replicationGroup('*', region)),
-      because:
-        'One ARN for each cluster of each Region does not fit into the policies of a stack with many datastores.',
+      because: 'One ARN per cluster and Region does not fit in the policies of a stack with many datastores.',
     }),
-    /** Read parameter groups and the names of users, to compare the members. No answer holds a password. */
+    /** Read parameter groups and user names to compare the members. The responses do not contain passwords. */
     readClusterSettings: grant({
       sid: 'ReadClusterSettings',
       actions: ['CacheClusters', 'CacheParameters', 'UserGroups', 'Users'].map((what) => `elasticache:Describe${what}`),
       resources: ['*'],
       conditions: { StringEquals: { 'aws:RequestedRegion': [context.region, ...otherRegions(context)] } },
-      because:
-        'ElastiCache names the nodes and their parameter groups, and users can be listed only with a grant on *.',
+      because: 'ElastiCache generates the node and parameter group names, and listing users requires *.',
     }),
-    /** Read the caches, and write a canary key to them. Without a network path, the primary's Region makes the write. */
+    /**
+     * Read the caches and write a canary key to them. If there is no network path, the primary Region performs the
+     * write.
+     */
     touchCaches: touchCaches('TouchCaches', { caches: here, context }),
-    /** Hold writes back on the primary in any Region, and check whether its last write has arrived here. */
+    /**
+     * Pause writes on the primary in any Region, and check whether its last write has been replicated to this Region.
+     */
     fenceCaches: grant({
       sid: 'FenceCaches',
       actions: ['lambda:InvokeFunction'],
@@ -78,12 +81,12 @@ export const cacheGrants = (context: RegionContext) => {
         regionsOf(datastore, context).map((region) => arn.function(names.fenceCache(name), region)),
       ),
     }),
-    /** Keep this Region's `FenceCache` awake. */
+    /** Keep this Region's `FenceCache` warm. */
     warmFences: grant({
       sid: 'WarmFences',
       actions: ['lambda:InvokeFunction'],
       resources: [...new Set(here.map(([name]) => arn.function(names.fenceCache(nameOrPattern(context, name)))))],
-      because: 'One pattern stands for the FenceCache of every datastore.',
+      because: 'One pattern matches the FenceCache function of every datastore.',
     }),
     useCredentials: useCredentials(
       here.map(([, datastore]) => datastore),
@@ -92,10 +95,13 @@ export const cacheGrants = (context: RegionContext) => {
   };
 };
 
-/** Above this, the ARNs of other Regions might not fit into the policies. Then one pattern stands for each Region. */
+/** Above this count, the other Regions' ARNs might not fit in the policies, so one pattern is used per Region. */
 const maxNamed = 20;
 
-/** Invoke `TouchCache` in this Region, and in the Regions that its network does not reach. With `everywhere`, in all. */
+/**
+ * Invoke `TouchCache` in this Region and in the Regions that its network cannot reach, or in all Regions with
+ * `everywhere`.
+ */
 export const touchCaches = (
   sid: string,
   {
@@ -120,11 +126,11 @@ export const touchCaches = (
     sid,
     actions: ['lambda:InvokeFunction'],
     resources: [...new Set(resources)],
-    ...(isMany && { because: 'One ARN for each cache in each Region does not fit into the policies.' }),
+    ...(isMany && { because: 'One ARN per cache and Region does not fit in the policies.' }),
   });
 };
 
-/** Read the secret that is kept in this Region, or log in with an IAM token of the function's role. */
+/** Read this Region's secret, or authenticate with an IAM token for the function's role. */
 export const useCredentials = (
   datastores: readonly (Pick<Datastore, 'access'> & WithClusters)[],
   context: RegionContext,

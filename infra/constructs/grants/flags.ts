@@ -4,7 +4,7 @@ import { arns, datastoresAt, type RegionContext } from '../region-context.ts';
 import { inOwnAccount } from './backups.ts';
 import { type Grant, grant, together } from './grant.ts';
 
-/** Permissions for the flags of `dns.takeover`. They allow nothing in a Region that is no refuge. */
+/** Permissions for the `dns.takeover` flags. They are empty unless this is a takeover Region. */
 export const flagGrants = (context: RegionContext) => {
   const { config, region } = context;
   const isRefuge = datastoresAt(context).some(([, datastore]) => takeoverIn(datastore, region));
@@ -16,9 +16,9 @@ export const flagGrants = (context: RegionContext) => {
       actions: [action],
       resources: buckets.map((bucket) => `${bucket}/*`),
       conditions,
-      because: 'The bucket holds nothing but one flag for each datastore.',
+      because: 'The bucket contains only one flag per datastore.',
     });
-  // Without it, S3 answers 403 for a flag that is not raised.
+  // Without this permission, S3 returns 403 for a flag that does not exist.
   const list = grant({ sid: 'FindFlags', actions: ['s3:ListBucket'], resources: buckets, conditions });
 
   return {

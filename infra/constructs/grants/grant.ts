@@ -1,8 +1,8 @@
 import type { PolicyStatementProps } from 'aws-cdk-lib/aws-iam';
 
 /**
- * A named permission, and the environment variables that tell the function its target. A grant without statements
- * allows nothing, because nothing is configured for it.
+ * A named permission, with the environment variables that point the function to its target. A grant has no statements
+ * if nothing is configured that needs it.
  */
 export interface Grant {
   readonly statements: readonly Statement[];
@@ -10,22 +10,22 @@ export interface Grant {
 }
 
 export interface Statement extends PolicyStatementProps {
-  /** The purpose of the statement. The IAM console shows it, also when a refused call is analysed. */
+  /** The purpose of the statement. The IAM console shows it, including when you analyse a denied call. */
   readonly sid: string;
   readonly actions: string[];
   readonly resources: string[];
-  /** Why no resource narrower than this wildcard works. cdk-nag gets this reason, for exactly these resources. */
+  /** The reason why the wildcard cannot be narrowed. It is passed to cdk-nag for exactly these resources. */
   readonly because?: string;
 }
 
 /**
- * The most characters of ARNs in one statement. The CDK distributes the statements of a role over several managed
- * policies, but never splits a statement. A managed policy holds 6,144 characters.
+ * The maximum total length of the ARNs in one statement. The CDK distributes a role's statements across several managed
+ * policies but never splits a statement, and a managed policy is limited to 6,144 characters.
  * https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_iam-quotas.html
  */
 const maxCharacters = 4500;
 
-/** Splits a list so that each part is short enough for one statement. */
+/** Splits a list into parts that each fit in one statement. */
 export const inStatements = <T>(items: readonly T[], lengthOf: (item: T) => number): readonly (readonly T[])[] => {
   const parts: T[][] = [];
   let length = Number.POSITIVE_INFINITY;
@@ -40,10 +40,10 @@ export const inStatements = <T>(items: readonly T[], lengthOf: (item: T) => numb
   return parts;
 };
 
-/** The id of a statement's part. `index` counts from 0. */
+/** The Sid for one part of a split statement. `index` is zero-based. */
 export const partSid = (sid: string, index: number): string => (index === 0 ? sid : `${sid}Part${index + 1}`);
 
-/** A grant of these actions on these resources. Without resources, it has no statements. */
+/** Creates a grant for these actions on these resources. If there are no resources, it has no statements. */
 export const grant = (statement: Statement, environment?: Readonly<Record<string, string>>): Grant => ({
   statements: inStatements(statement.resources, (arn) => arn.length + 3).map((resources, index) => ({
     ...statement,
@@ -53,7 +53,7 @@ export const grant = (statement: Statement, environment?: Readonly<Record<string
   ...(environment ? { environment } : {}),
 });
 
-/** Several grants as one. Their environment is left out. */
+/** Combines several grants into one, dropping their environment variables. */
 export const together = (...grants: readonly Grant[]): Grant => ({
   statements: grants.flatMap((each) => each.statements),
 });

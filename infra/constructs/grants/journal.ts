@@ -6,16 +6,16 @@ import { cachesAt, type RegionContext } from '../region-context.ts';
 import { type Grant, grant } from './grant.ts';
 import { isLarge } from './own-names.ts';
 
-/** Permissions for the journal: one grant for each of its three calls, and one for the note of `Restart`. */
+/** Permissions for the journal: one grant for each of its three calls, and one for the `Restart` record. */
 export const journalGrants = (journal: ITable) => {
   const environment = { [variables.journalTable]: journal.tableName };
   const on = (sid: string, ...actions: string[]) => grant({ sid, actions, resources: [journal.tableArn] }, environment);
 
   return {
     readJournal: on('ReadJournal', 'dynamodb:GetItem'),
-    /** Compare-and-set of claims, intents and epochs. */
+    /** Compare-and-set updates of locks, intents and epochs. */
     changeJournal: on('ChangeJournal', 'dynamodb:UpdateItem'),
-    /** Writes of whole items, for items that only one function writes. */
+    /** Put whole items. Used for items that only one function writes. */
     noteInJournal: on('NoteInJournal', 'dynamodb:PutItem'),
     noteRestarts: inPartitions(on('NoteRestarts', 'dynamodb:GetItem', 'dynamodb:UpdateItem'), restartKey.datastore),
   };
@@ -24,8 +24,8 @@ export const journalGrants = (journal: ITable) => {
 type Writes = Pick<ReturnType<typeof journalGrants>, 'changeJournal' | 'noteInJournal'>;
 
 /**
- * The same writes for the functions of `backups`, without the datastores' items. A large stack without `compact` may have
- * no room for the longer policies.
+ * Restricts the write grants for the `backups` functions so that they exclude the datastores' items. A large stack
+ * without `compact` may not have room for the longer policies.
  */
 export const journalOfCaches = (context: RegionContext, { changeJournal, noteInJournal }: Writes): Writes => {
   if (isLarge(context) && !context.config.compact) return { changeJournal, noteInJournal };
@@ -37,8 +37,8 @@ export const journalOfCaches = (context: RegionContext, { changeJournal, noteInJ
 };
 
 /**
- * Limits a grant for the journal to these partitions. Whoever writes a datastore's items can cause a promotion.
- * https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/specifying-conditions.html
+ * Restricts a journal grant to these partitions, because anyone who can write a datastore's items can trigger a
+ * promotion. https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/specifying-conditions.html
  */
 const inPartitions = (given: Grant, partitions: string | readonly string[]): Grant => ({
   ...given,

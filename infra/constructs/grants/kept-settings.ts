@@ -4,11 +4,11 @@ import { type Grant, grant, together } from './grant.ts';
 import { isServerless } from './kinds.ts';
 
 /**
- * The permissions with which a restored cluster gets the tags and the log delivery of the old one. They hardly lengthen
- * a policy: one that overflows takes another of the stack's 500 resources.
+ * The permissions needed to give a restored cluster the original cluster's tags and log delivery. They are kept short,
+ * because a policy that overflows uses another of the stack's 500 resources.
  */
 
-/** Reads the clusters of this Region with their tags. */
+/** Read this Region's clusters and their tags. */
 export const readClustersAndTags = ({ readClusters }: Pick<BackupGrants, 'readClusters'>): Grant => ({
   statements: readClusters.statements.map((each) => ({
     ...each,
@@ -17,9 +17,9 @@ export const readClustersAndTags = ({ readClusters }: Pick<BackupGrants, 'readCl
 });
 
 /**
- * ElastiCache sets up log delivery with the permissions of its caller. Its guide also lists `logs:PutResourcePolicy` and
- * `iam:CreateServiceLinkedRole`. They are left out: only the first delivery to a destination needs them, and that was
- * the old cluster's.
+ * ElastiCache sets up log delivery with the caller's permissions. Its documentation also lists `logs:PutResourcePolicy`
+ * and `iam:CreateServiceLinkedRole`. They are omitted because only the first delivery to a destination needs them, and
+ * the original cluster has already set that up.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Logging-destinations.html
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/logs/AWS-logs-and-resource-policy.html
  */
@@ -36,12 +36,13 @@ const deliverLogs = grant({
     'firehose:TagDeliveryStream',
   ],
   resources: ['*'],
-  because: 'A log delivery has no ARN, and the configuration does not name its destination.',
+  because: 'A log delivery has no ARN, and the configuration does not specify its destination.',
 });
 
 /**
- * Reads backups, and gives their cluster its log delivery. Whoever may load every file needs no statement for the
- * manifests, and that makes room for the logs. A serverless cache has no log delivery.
+ * Read backups and set up log delivery for the restored cluster. A role that can load every file does not need a
+ * separate statement for the manifests, which leaves room for the log permissions. Serverless caches do not support log
+ * delivery.
  */
 export const loadBackupsWithLogs = (
   context: RegionContext,

@@ -4,21 +4,30 @@ import { kindAt } from '../../../functions/contract/kinds.ts';
 import { arns, cachesAt, type RegionContext } from '../region-context.ts';
 import type { Statement } from './grant.ts';
 
-/** How IAM names each kind of cache. A Region gets the actions of a kind only for a cache of that kind. */
+/**
+ * The IAM actions and ARNs for each cache type. A Region gets the actions for a type only if it has a cache of that
+ * type.
+ */
 
 export const isServerless = ({ kind }: BackedUpCache): boolean => kind === 'serverless';
 
-/** The ids that the caches of this Region may have here. */
+/** Lists the cluster IDs that the caches can have in this Region. */
 export const clustersAt = (context: RegionContext): readonly Cluster[] =>
   cachesAt(context).flatMap(([, cache]) => idsIn(cache, context.region).map((id) => ({ region: context.region, id })));
 
-/** The ARN for `Connect`, and of what a restore creates under this id. `shown` puts a pattern in place of the id. */
+/**
+ * The ARN used for `Connect` and for the cluster that a restore creates with this ID. `idPattern` replaces the ID with
+ * a pattern.
+ */
 export const arnOf = (context: RegionContext, cluster: Cluster, shown = cluster.id): string => {
   const { serverlessCache, replicationGroup } = arns(context);
   return (kindAt(context.config, cluster) === 'serverless' ? serverlessCache : replicationGroup)(shown, cluster.region);
 };
 
-/** What it takes to describe these clusters. With `isPattern`, it also allows all others of their kinds and Regions. */
+/**
+ * The actions and resources needed to describe these clusters. With `isPattern`, they also cover all other clusters of
+ * the same types in the same Regions.
+ */
 export const describing = (
   context: RegionContext,
   clusters: readonly Cluster[],
@@ -28,7 +37,7 @@ export const describing = (
     const kind = kindAt(context.config, cluster);
     const shown = isPattern ? '*' : cluster.id;
     const action = kind === 'serverless' ? 'DescribeServerlessCaches' : 'DescribeReplicationGroups';
-    // Once a lone node is deleted, a restore can make a replication group with its id.
+    // After a standalone node is deleted, a restore can create a replication group with the same ID.
     const node = { action: 'DescribeCacheClusters', resource: arns(context).cluster(shown, cluster.region) };
     return [{ action, resource: arnOf(context, cluster, shown) }, ...(kind === 'node' ? [node] : [])];
   });

@@ -9,7 +9,7 @@ import type { RegionContext } from '../region-context.ts';
 import { arns, datastoresAt, otherRegions } from '../region-context.ts';
 import { grant } from './grant.ts';
 
-/** Permissions for CloudWatch, and to invoke the witness and `Reconcile`. */
+/** Permissions for CloudWatch and for invoking the witness and `Reconcile`. */
 export const observationGrants = (context: RegionContext) => {
   const arn = arns(context);
   const clientRegions = datastoresAt(context).flatMap(([, { clientAlarms }]) =>
@@ -21,22 +21,23 @@ export const observationGrants = (context: RegionContext) => {
       actions: ['cloudwatch:DescribeAlarms', 'cloudwatch:GetMetricData'],
       resources: ['*'],
       conditions: { StringEquals: { 'aws:RequestedRegion': [...new Set(regions)] } },
-      because: 'DescribeAlarms leaves composite alarms out unless it is granted on *; GetMetricData has no resources.',
+      because:
+        'DescribeAlarms omits composite alarms unless granted on *. GetMetricData has no resource-level permissions.',
     });
 
   return {
     readAlarmsHere: readAlarms('ReadAlarmsHere', [context.region]),
-    /** Read the alarms of this Region, and the application's `clientAlarms` in their Regions. */
+    /** Read this Region's alarms, and the application's `clientAlarms` in their Regions. */
     readAlarms: readAlarms('ReadAlarms', [context.region, ...clientRegions]),
-    /** Read the replication lag where the offset of a cache is unknown. Game days also count ignored alarms with it. */
+    /** Read the replication lag if a cache's offset is unknown. Game days also use this to count ignored alarms. */
     readReplicationLag: grant({
       sid: 'ReadReplicationLag',
       actions: ['cloudwatch:GetMetricData'],
       resources: ['*'],
       conditions: { StringEquals: { 'aws:RequestedRegion': context.region } },
-      because: 'GetMetricData has no resources.',
+      because: 'GetMetricData has no resource-level permissions.',
     }),
-    /** Force the two alarms on which `primary-down` depends, on game days. */
+    /** Force the two alarms that `primary-down` depends on during a game day. */
     forceAlarms: grant({
       sid: 'ForceAlarms',
       actions: ['cloudwatch:SetAlarmState'],
@@ -56,29 +57,29 @@ export const observationGrants = (context: RegionContext) => {
       sid: 'ReadConcurrency',
       actions: ['lambda:GetAccountSettings'],
       resources: ['*'],
-      because: 'GetAccountSettings has no resources.',
+      because: 'GetAccountSettings has no resource-level permissions.',
     }),
-    /** Start this Region's `Reconcile` at once. */
+    /** Invoke this Region's `Reconcile` immediately. */
     nudgeHere: grant({
       sid: 'NudgeHere',
       actions: ['lambda:InvokeFunction'],
       resources: [arn.function(namesIn(context.config).reconcile)],
     }),
-    /** Start the other Regions' `Reconcile` at once, or ask which deployment they run. */
+    /** Invoke `Reconcile` in the other Regions immediately, or query which deployment they are running. */
     nudgeOthers: grant(
       {
         sid: 'NudgeOthers',
         actions: ['lambda:InvokeFunction'],
         resources: otherRegions(context).map((region) => arn.function(namesIn(context.config).reconcile, region)),
       },
-      // The function compares the other Regions' deployments with this one.
+      // The function compares the other Regions' deployments with this value.
       { [variables.deployment]: deploymentOf(context.config) },
     ),
   };
 };
 
 /**
- * Identifies the deployed configuration and code by their hashes: `<configuration>/<code>`. Regions with the same
+ * Identifies the deployed configuration and code by their hashes, as `<configuration>/<code>`. Regions with the same
  * deployment have the same value.
  */
 const deploymentOf = (config: Config): string => `${configurationHash(config)}/${codeVersion()}`;

@@ -9,15 +9,17 @@ import { arns, datastoresAt, otherRegions } from '../region-context.ts';
 import { grant } from './grant.ts';
 import { isLarge, nameOrPattern } from './own-names.ts';
 
-/** Stands for any datastore. One pattern for all keeps the policies short, and `/failover/` holds nothing else. */
+/** Matches any datastore. A single pattern keeps the policies short, and nothing else is stored under `/failover/`. */
 const any = '*';
-const because = 'One pattern below /failover/ stands for the same parameter of every datastore.';
+const because = 'One pattern under /failover/ matches the same parameter for every datastore.';
 
-/** Permissions for Parameter Store: the published endpoints, the switch, and the acknowledgement. */
+/** Permissions for Parameter Store: the published endpoints, the automation switch and the acknowledgement. */
 export const parameterGrants = (context: RegionContext) => {
   const arn = arns(context);
   const here = datastoresAt(context);
-  /** For reading. A large deployment has one pattern, which leaves room for the list of those that it writes. */
+  /**
+   * The ARNs for reading. A large deployment uses one pattern, which leaves room to list the parameters that it writes.
+   */
   const copies = (datastores: typeof here): string[] => {
     const members = [...new Set(datastores.flatMap(([, each]) => copiedMembers(each)))];
     if (members.length > 0 && isLarge(context)) return [arn.parameter(names.anyParameter)];
@@ -26,7 +28,7 @@ export const parameterGrants = (context: RegionContext) => {
   const endpoint = (region: Region) => arn.parameter(names.endpointParameter(any), region);
   const everywhere = (name: string) =>
     [context.region, ...otherRegions(context)].map((region) => arn.parameter(name, region));
-  // `GetParameter` is for functions of an older version, which run until the upgrade has replaced them.
+  // `GetParameter` is for functions from an older version, which keep running until the upgrade replaces them.
   const read = (sid: string, resources: string[]) =>
     grant({
       sid,
@@ -41,11 +43,11 @@ export const parameterGrants = (context: RegionContext) => {
     readOwnEndpoint: read('ReadOwnEndpoint', [endpoint(context.region)]),
     readSwitch: read('ReadSwitch', [arn.parameter(namesIn(context.config).switchParameter(any))]),
     readSwitches: read('ReadSwitches', everywhere(namesIn(context.config).switchParameter(any))),
-    /** Whether a person has acknowledged the last promotion, in any member Region. */
+    /** Read whether an operator has acknowledged the last promotion in any member Region. */
     readAcknowledged: read('ReadAcknowledged', everywhere(namesIn(context.config).acknowledgedParameter(any))),
-    /** The plain parameters, which an interrupted publication may have left behind the JSON parameter. */
+    /** The plain parameters, which may lag behind the JSON parameter if publishing was interrupted. */
     readPlainCopies: read('ReadPlainCopies', copies(here)),
-    /** With `ecsServices`, a publication writes only the plain parameters that differ. */
+    /** With `ecsServices`, publishing writes only the plain parameters that have changed. */
     readCopiesToWrite: read('ReadCopiesToWrite', copies(here.filter(([, each]) => hasServices(each)))),
     /** A Region writes only its own parameters. */
     publishEndpoint: grant({
@@ -57,7 +59,9 @@ export const parameterGrants = (context: RegionContext) => {
   };
 };
 
-/** The parameters that clients of a datastore read. In a named deployment, nothing else lies beside them. */
+/**
+ * The parameters that a datastore's clients read. In a named deployment, nothing else is stored under the same path.
+ */
 const publishedOf = (context: RegionContext, [name, datastore]: readonly [string, Datastore]): string[] => {
   const members = copiedMembers(datastore);
   if (context.config.name !== undefined && members.length > 0) return [names.parametersOf(name)];

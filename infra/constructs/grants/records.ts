@@ -4,7 +4,7 @@ import type { RegionContext } from '../region-context.ts';
 import { arns, datastoresAt } from '../region-context.ts';
 import { grant, inStatements, partSid, type Statement } from './grant.ts';
 
-/** Permissions for the DNS records of these caches in Route 53. */
+/** Route 53 permissions for these caches' DNS records. */
 export const recordGrants = (
   context: RegionContext,
   caches: readonly { readonly dns: Dns }[] = datastoresAt(context).map(([, datastore]) => datastore),
@@ -22,14 +22,14 @@ export const recordGrants = (
       actions: ['route53:ListResourceRecordSets'],
       resources: zones.map(arn.zone),
     }),
-    /** Checked before a failover: a protected record could not be changed by one. */
+    /** Checked in advance, because a failover could not update a protected DNS record. */
     readProtections: grant({
       sid: 'ReadProtections',
       actions: ['route53:ListResourceRecordSetProtections'],
       resources: zones.map(arn.zone),
     }),
     /**
-     * Change exactly these records and their epoch records, and nothing else in the zone.
+     * Change only these DNS records and their epoch records, and nothing else in the zone.
      * https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/specifying-rrset-conditions.html
      */
     changeRecords: {

@@ -15,7 +15,7 @@ import { type Grant, grant, type Statement, together } from './grant.ts';
 import { clustersAt, describing, isServerless } from './kinds.ts';
 import { hasManyCaches, listsOwnNames, nameOrPattern } from './own-names.ts';
 
-/** The permissions with which a restore is tested and checked in calm times. */
+/** The permissions for restore tests and for readiness checks during normal operation. */
 
 /**
  * The dependent actions of CreateReplicationGroup and DeleteReplicationGroup.
@@ -31,16 +31,16 @@ export const connectNodes = grant({
     'ec2:DescribeVpcs',
   ],
   resources: ['*'],
-  because: 'ElastiCache makes and deletes the network interfaces of the nodes in the name of its caller.',
+  because: 'ElastiCache creates and deletes node network interfaces on behalf of the caller.',
 });
 
-export const onePattern = 'One pattern stands for every cache: the policies have no room for a list of them.';
+export const onePattern = 'One pattern matches every cache, because a list would not fit in the policies.';
 
-/** What stands for the cluster of a test in all grants but the one that deletes. */
+/** The ID or pattern that identifies a test cluster in every grant except the delete grant. */
 export const testOrPattern = (context: RegionContext, id: string): string =>
   hasManyCaches(context) && !listsOwnNames(context) ? `${testPrefix}*` : id;
 
-/** The ids of the clusters that tests of these caches make here, and what stands for them. */
+/** Lists the IDs of these caches' test clusters in this Region, and the names or patterns that match them. */
 export const testsAt = (context: RegionContext, isWanted: (cache: BackedUpCache) => boolean = () => true) => {
   const { config, region } = context;
   const ids = cachesAt(context).flatMap(([name, cache]) =>
@@ -49,7 +49,10 @@ export const testsAt = (context: RegionContext, isWanted: (cache: BackedUpCache)
   return { ids, named: [...new Set(ids.map((id) => testOrPattern(context, id)))] };
 };
 
-/** The only permission to delete a cache. It comes with none to create a snapshot, so no final one can keep the data. */
+/**
+ * The only permission to delete a cache. It does not include creating snapshots, so a final snapshot cannot retain the
+ * data.
+ */
 export const removeTests = (context: RegionContext): Grant => {
   const arn = arns(context);
   const groups = testsAt(context, (cache) => !isServerless(cache)).ids;
@@ -69,19 +72,19 @@ export const removeTests = (context: RegionContext): Grant => {
       sid: 'LookAtTests',
       actions: ['states:DescribeExecution'],
       resources: groups.length + serverless.length > 0 ? [arn.executionsOf(names.restore)] : [],
-      because: 'An execution is named when it starts; these are the executions of our state machine only.',
+      because: 'Execution names are not known in advance. The pattern matches only this state machine.',
     }),
     ...(groups.length > 0 ? [connectNodes] : []),
     grant({
       sid: 'FindEndpointsOfTests',
       actions: ['ec2:DescribeTags'],
       resources: serverless.length > 0 ? ['*'] : [],
-      because: 'DeleteServerlessCache depends on this call, for which EC2 takes no resource.',
+      because: 'DeleteServerlessCache depends on this action, which has no resource-level permissions.',
     }),
   );
 };
 
-/** Describes what a restored cluster needs. None of these answers holds a password or data. */
+/** Describe the resources that a restored cluster needs. The responses do not contain passwords or cache data. */
 export const readPrerequisites = (context: RegionContext): Grant => {
   const caches = cachesAt(context).flatMap(([, cache]) => (cache.restore[context.region] ? [cache] : []));
   const restored = caches.flatMap(({ restore }) => restore[context.region] ?? []);
@@ -98,7 +101,7 @@ export const readPrerequisites = (context: RegionContext): Grant => {
       ],
       resources: restored.length > 0 ? ['*'] : [],
       conditions: { StringEquals: { 'aws:RequestedRegion': context.region } },
-      because: 'Versions, users and security groups can be listed only with a grant on *.',
+      because: 'Listing versions, users and security groups requires *.',
     }),
     grant({
       sid: 'ReadKeys',
@@ -109,10 +112,10 @@ export const readPrerequisites = (context: RegionContext): Grant => {
   );
 };
 
-/** Shows whether the `warmUp` functions exist, but neither their code nor their environment. */
+/** Check whether the `warmUp` functions exist, without access to their code or environment variables. */
 const findWarmUps = (context: RegionContext): Grant => {
   const configured = cachesAt(context).flatMap(([, { restore }]) => restore[context.region]?.warmUp ?? []);
-  // IAM is asked for an alias under the ARN of its function.
+  // IAM authorises a call for an alias against the function's ARN.
   const named = [...new Set(configured.flatMap((arn) => [arn, arn.split(':', 7).join(':')]))];
   const isPattern = hasManyCaches(context) && named.length > 0;
   return grant({
@@ -123,7 +126,7 @@ const findWarmUps = (context: RegionContext): Grant => {
   });
 };
 
-/** Tries this Region's secret on the cluster that clients use. With a spare, that cluster may be in this Region too. */
+/** Test this Region's secret against the active cluster. With a spare, that cluster can also be in this Region. */
 export const tryLogins = (context: RegionContext): Grant => {
   const arn = arns(context);
   const others = cachesAt(context)
@@ -144,11 +147,11 @@ export const tryLogins = (context: RegionContext): Grant => {
   });
 };
 
-/** The clusters, in either Region, that clients of a cache may use which this Region restores. */
+/** Lists the clusters, in either Region, of every cache that this Region can restore. */
 const clustersToRestore = (context: RegionContext): readonly Cluster[] =>
   cachesAt(context).flatMap(([, cache]) => (cache.restore[context.region] ? clustersOf(cache) : []));
 
-/** Only its nodes show the engine version of a replication group. */
+/** A replication group's engine version is available only from its nodes. */
 const describingNodes = (context: RegionContext): Pick<Statement, 'actions' | 'resources'> => {
   const withNodes = clustersToRestore(context).filter((each) => kindAt(context.config, each) !== 'serverless');
   const resources = [...new Set(withNodes.map(({ region }) => arns(context).cluster('*', region)))];
@@ -156,9 +159,9 @@ const describingNodes = (context: RegionContext): Pick<Statement, 'actions' | 'r
 };
 
 export const readNodes = (context: RegionContext): Grant =>
-  grant({ sid: 'ReadNodes', ...describingNodes(context), because: 'A node may have any name.' });
+  grant({ sid: 'ReadNodes', ...describingNodes(context), because: 'Node names are not known in advance.' });
 
-/** Reads how the cluster that clients use has changed since its backup. */
+/** Read how the active cluster has changed since its backup. */
 export const readClustersInUse = (context: RegionContext): Grant => {
   const parts = [describing(context, clustersToRestore(context), { isPattern: true }), describingNodes(context)];
   return grant({
@@ -169,7 +172,7 @@ export const readClustersInUse = (context: RegionContext): Grant => {
   });
 };
 
-/** Reads whether a cluster is in the way, and whether clients use it. */
+/** Read whether a cluster would block a restore and whether clients are using it. */
 export const checkAhead = (context: RegionContext): Grant =>
   together(
     grant({
@@ -180,7 +183,10 @@ export const checkAhead = (context: RegionContext): Grant =>
     readOwnEndpoints(context),
   );
 
-/** Reads whether clients use a restored cluster already, and whether a real restore would find its `warmUp`. */
+/**
+ * Read whether clients are already using a restored cluster, and whether a real restore would find its `warmUp`
+ * function.
+ */
 export const checkRestored = (context: RegionContext): Grant =>
   together(readOwnEndpoints(context), findWarmUps(context));
 

@@ -5,16 +5,16 @@ import { type Grant, grant, together } from './grant.ts';
 import { isServerless } from './kinds.ts';
 import { connectNodes, testsAt } from './restore-tests.ts';
 
-/** The permissions with which a restore creates its cluster. */
+/** The permissions that a restore needs to create its cluster. */
 
 /**
- * A backup gets the tags of its cluster. So AWS lists `AddTagsToResource` as a dependent action of each of these calls.
+ * A backup inherits its cluster's tags, so AWS lists `AddTagsToResource` as a dependent action of each of these calls.
  * https://docs.aws.amazon.com/service-authorization/latest/reference/list_amazonelasticache.html
  */
 export const withTags = (action: string): string[] => [`elasticache:${action}`, 'elasticache:AddTagsToResource'];
 
 /**
- * ElastiCache uses a customer's key with the permissions of its caller. AWS asks for both names of the service.
+ * ElastiCache uses a customer managed key with the caller's permissions. AWS requires both service names.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/at-rest-encryption.html
  */
 export const throughElastiCache = ({ region }: RegionContext) => ({
@@ -25,7 +25,7 @@ export const throughElastiCache = ({ region }: RegionContext) => ({
   },
 });
 
-/** Allows the creation of the configured clusters and those of tests, with their users and keys. */
+/** Allows creating the configured clusters and the test clusters, with their users and keys. */
 export const restoreClusters = (context: RegionContext): Grant => {
   const { region } = context;
   const restored = cachesAt(context).flatMap(([, cache]) => {
@@ -54,18 +54,18 @@ const restoreGroups = (context: RegionContext, restored: Restored): Grant => {
       ...restored.flatMap(({ id, settings }) => [
         ...withNodes(id),
         ...(settings.subnetGroup ? [arn.cacheSetting('subnetgroup', settings.subnetGroup)] : []),
-        // For a request that names no parameter group, IAM checks the literal `parametergroup:*`.
+        // If a request does not specify a parameter group, IAM checks the literal `parametergroup:*`.
         arn.cacheSetting('parametergroup', settings.parameterGroup ?? '*'),
         ...(settings.userGroups ?? []).map((group) => arn.cacheSetting('usergroup', group)),
       ]),
     ],
-    because: 'ElastiCache names the nodes, and the default parameter group by the engine.',
+    because: 'ElastiCache generates the node names, and the default parameter group depends on the engine.',
   });
 };
 
 /**
- * AWS's examples allow every snapshot and user group beside the cache. Nobody has recorded which of them IAM checks for a
- * request that names none, or that names a file in S3.
+ * The AWS examples allow every snapshot and user group in addition to the cache. It is not known which of them IAM
+ * checks for a request that specifies none of them, or that specifies a file in S3.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/IAM.ConditionKeys.html
  */
 const restoreServerless = (context: RegionContext, restored: Restored): Grant => {
@@ -77,7 +77,7 @@ const restoreServerless = (context: RegionContext, restored: Restored): Grant =>
       sid: 'RestoreServerlessCaches',
       actions: withTags('CreateServerlessCache'),
       resources: ids.map((id) => arn.serverlessCache(id, context.region)),
-      because: 'With many caches, one pattern stands for the caches of their tests.',
+      because: 'With many caches, one pattern matches their test caches.',
     }),
     grant({
       sid: 'UseInServerlessCaches',
@@ -87,21 +87,22 @@ const restoreServerless = (context: RegionContext, restored: Restored): Grant =>
         arn.snapshot('*'),
         ...[...users].map((group) => arn.cacheSetting('usergroup', group)),
       ],
-      because: 'IAM may check a literal * for what a request does not name. The cache itself must be allowed too.',
+      because:
+        'IAM may check a literal * for a resource that the request omits. The cache itself must also be allowed.',
     }),
   );
 };
 
 /**
- * ElastiCache creates the VPC endpoint of a serverless cache in the name of its caller. The conditions come from AWS's
- * own policy. The IAM reference also lists `DeleteVpcEndpoints`, which could cut off any serverless cache. It is left
- * out, because AWS's policy lacks it too: ElastiCache deletes endpoints with its service-linked role.
+ * ElastiCache creates a serverless cache's VPC endpoint on behalf of the caller. The conditions come from the AWS
+ * managed policy. The IAM reference also lists `DeleteVpcEndpoints`, which could disconnect any serverless cache. It is
+ * omitted, as in the managed policy, because ElastiCache deletes endpoints with its service-linked role.
  * https://docs.aws.amazon.com/aws-managed-policy/latest/reference/AmazonElastiCacheFullAccess.html
  * https://docs.aws.amazon.com/aws-managed-policy/latest/reference/ElastiCacheServiceRolePolicy.html
  */
 const connectServerless = (context: RegionContext): Grant => {
   const { anyInEc2 } = arns(context);
-  const endpoints = { resources: [anyInEc2('vpc-endpoint')], because: 'EC2 names an endpoint when it creates it.' };
+  const endpoints = { resources: [anyInEc2('vpc-endpoint')], because: 'Endpoint IDs are not known in advance.' };
   return together(
     grant({
       sid: 'CreateEndpoints',
@@ -113,7 +114,7 @@ const connectServerless = (context: RegionContext): Grant => {
       sid: 'PlaceEndpoints',
       actions: ['ec2:CreateVpcEndpoint'],
       resources: ['vpc', 'subnet', 'security-group', 'route-table'].map(anyInEc2),
-      because: 'The endpoint itself must be allowed too, and only one that leads to a serverless cache is.',
+      because: 'The endpoint itself must also be allowed, and only serverless cache endpoints are.',
     }),
     grant({
       sid: 'TagNewEndpoints',
@@ -125,7 +126,7 @@ const connectServerless = (context: RegionContext): Grant => {
       sid: 'ReadNetwork',
       actions: ['SecurityGroups', 'Subnets', 'Tags', 'VpcEndpoints', 'Vpcs'].map((what) => `ec2:Describe${what}`),
       resources: ['*'],
-      because: 'EC2 takes no resource for these calls.',
+      because: 'These actions have no resource-level permissions.',
     }),
   );
 };

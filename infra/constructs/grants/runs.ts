@@ -14,7 +14,7 @@ export const executionGrants = (context: RegionContext) => {
       { sid: 'StartRuns', actions: ['states:StartExecution'], resources: [arn.stateMachine] },
       { [variables.stateMachineArn]: arn.stateMachine },
     ),
-    /** Start switchovers in these Regions, and read their outcome. */
+    /** Start switchovers in these Regions and read their outcome. */
     startMoves: (...regions: readonly string[]): Grant =>
       together(
         grant({
@@ -26,16 +26,16 @@ export const executionGrants = (context: RegionContext) => {
           sid: 'FollowMoves',
           actions: ['states:DescribeExecution'],
           resources: regions.map((region) => arn.executionsOf(names.stateMachine, region)),
-          because: 'An execution is named when it starts; these are the executions of our state machine only.',
+          because: 'Execution names are not known in advance. The pattern matches only this state machine.',
         }),
       ),
-    /** Read the task token of a waiting run from its history, and answer with it. */
+    /** Read a waiting run's task token from its history, and respond with it. */
     answerRuns: together(
       grant({
         sid: 'ReadRequests',
         actions: ['states:GetExecutionHistory'],
         resources: [arn.executionsOf(names.stateMachine)],
-        because: 'An execution is named when it starts; these are the executions of our state machine only.',
+        because: 'Execution names are not known in advance. The pattern matches only this state machine.',
       }),
       grant({
         sid: 'AnswerRequests',
@@ -43,17 +43,17 @@ export const executionGrants = (context: RegionContext) => {
         resources: [arn.stateMachine],
       }),
     ),
-    /** Find out whether the run that holds a claim has ended. */
+    /** Check whether the run that holds the lock has finished. */
     describeRuns: grant({
       sid: 'LookAtRuns',
       actions: ['states:DescribeExecution'],
       resources: [arn.executionsOf(names.stateMachine)],
-      because: 'An execution is named when it starts; these are the executions of our state machine only.',
+      because: 'Execution names are not known in advance. The pattern matches only this state machine.',
     }),
   };
 };
 
-/** Permissions to notify people and machines. */
+/** Permissions to send notifications through SNS and EventBridge. */
 export const noticeGrants = (context: RegionContext, { plain, pager, chat }: Topics) => {
   const topics = [plain, pager ?? [], chat ?? []].flat();
   const resources = topics.map(({ topicArn }) => topicArn);
@@ -65,14 +65,14 @@ export const noticeGrants = (context: RegionContext, { plain, pager, chat }: Top
   const publish = grant({ sid: 'PagePeople', actions: ['sns:Publish'], resources });
   return {
     pagePeople: { ...together(publish, useKeys(topics.flatMap(({ masterKey }) => masterKey ?? []))), environment },
-    /** Read how many people get the pages. */
+    /** Read the number of subscribers that receive the pages. */
     readSubscriptions: grant({ sid: 'ReadSubscriptions', actions: ['sns:GetTopicAttributes'], resources }, environment),
     emitEvents: grant({ sid: 'TellMachines', actions: ['events:PutEvents'], resources: [arns(context).defaultBus] }),
   };
 };
 
 /**
- * Whoever publishes to an encrypted topic needs its key.
+ * Publishing to an encrypted topic requires access to its key.
  * https://docs.aws.amazon.com/sns/latest/dg/sns-key-management.html
  */
 const useKeys = (keys: readonly IKey[]): Grant =>

@@ -6,7 +6,7 @@ import { protectedCaches, servicesIn } from '../../../functions/contract/protect
 import { arns, type RegionContext } from '../region-context.ts';
 import { grant, together } from './grant.ts';
 
-/** Permissions for the ECS services of this Region, and for what `Restart` reads and knows. */
+/** Permissions for this Region's ECS services, for the parameters that `Restart` reads, and for querying `Restart`. */
 export const serviceGrants = (context: RegionContext) => {
   const { config, region } = context;
   const arn = arns(context);
@@ -23,9 +23,11 @@ export const serviceGrants = (context: RegionContext) => {
         arn.parameter(names.anyParameter),
         ...[...others].map((each) => arn.parameter(names.endpointParameter('*'), each)),
       ],
-      because: 'A list of the plain parameters could outgrow the policy. No parameter of ours holds a secret.',
+      because: 'Listing the plain parameters could exceed the policy size limit. None of them contains a secret.',
     }),
-    /** IAM has no condition key for a forced deployment, so `UpdateService` could also change these services. */
+    /**
+     * IAM has no condition key for a forced deployment, so `UpdateService` also allows other changes to these services.
+     */
     restartServices: together(
       grant({
         sid: 'RestartServices',
@@ -40,7 +42,7 @@ export const serviceGrants = (context: RegionContext) => {
         because: 'ECS has no resource-level permission for this action.',
       }),
     ),
-    /** A game day asks `Restart` in each Region how far the rollouts are. */
+    /** A game day queries `Restart` in each Region for the progress of its rollouts. */
     askRestarts: grant({
       sid: 'AskRestarts',
       actions: ['lambda:InvokeFunction'],

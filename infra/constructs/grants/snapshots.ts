@@ -7,9 +7,9 @@ import { isServerless } from './kinds.ts';
 import { listsOwnNames } from './own-names.ts';
 import { throughElastiCache, withTags } from './restores.ts';
 
-export const namedByTime = 'A backup is named when it is made, by the cache and the time.';
+export const namedByTime = 'Backup names include a timestamp, so they are not known in advance.';
 
-/** The permissions for ElastiCache's snapshots. Serverless caches have calls and ARNs of their own. */
+/** The permissions for ElastiCache snapshots. Serverless caches have separate actions and ARNs. */
 export const snapshotGrants = (context: RegionContext) => {
   const [ofNodes, serverless] = [snapshotsOfNodes(context), serverlessSnapshots(context)];
   return {
@@ -20,12 +20,16 @@ export const snapshotGrants = (context: RegionContext) => {
     useKeysOfClusters: grant({
       ...throughElastiCache(context),
       resources: [arns(context).anyKey],
-      because: 'The configuration does not name the key of an existing cluster. Only ElastiCache can use it this way.',
+      because:
+        'The configuration does not specify the key of an existing cluster. Only ElastiCache can use it this way.',
     }),
   };
 };
 
-/** A backup's name ends in twelve digits. `catalog-*` also matches those of another deployment's `catalog-staging`. */
+/**
+ * A backup name ends in twelve digits. `catalog-*` would also match the backups of another deployment's
+ * `catalog-staging`.
+ */
 const backupsOf = (context: RegionContext, name: string): string =>
   `${name}-${listsOwnNames(context) ? '?'.repeat(12) : '*'}`;
 
@@ -59,14 +63,14 @@ const snapshotsOfNodes = (context: RegionContext): OnSnapshots => {
 };
 
 /**
- * Any node may be the source of a snapshot, but none may be given a tag: tags can grant access. In the IAM reference, only
- * the snapshot of `CreateSnapshot` takes tags. If AWS checks `AddTagsToResource` on the node too, the second statement
- * lets our request pass, because that names no tag.
+ * Any node can be the source of a snapshot, but nodes must not be taggable, because tags can grant access. According to
+ * the IAM reference, `CreateSnapshot` tags only the snapshot. If AWS also checks `AddTagsToResource` on the node, the
+ * second statement allows our request, which does not specify any tags.
  */
 const useAnyNode = (context: RegionContext): Grant => {
   const nodes = {
     resources: [arns(context).cluster('*')],
-    because: 'A node that is older than its group has a name of its own.',
+    because: 'A node that predates its replication group can have any name.',
   };
   return together(
     grant({ sid: 'ReadAnyNode', actions: ['elasticache:CreateSnapshot'], ...nodes }),
@@ -91,7 +95,7 @@ const serverlessSnapshots = (context: RegionContext): OnSnapshots => {
       sid: 'ReadServerlessSnapshots',
       actions: ['elasticache:DescribeServerlessCacheSnapshots'],
       resources: caches.length > 0 ? [...resources, arn.serverlessCache('*', region)] : [],
-      because: `${namedByTime} The request names no cache, so IAM may check the literal serverlesscache:*.`,
+      because: `${namedByTime} The request does not specify a cache, so IAM may check the literal serverlesscache:*.`,
     }),
     take: grant({
       sid: 'TakeServerlessSnapshots',
@@ -105,7 +109,7 @@ const serverlessSnapshots = (context: RegionContext): OnSnapshots => {
 };
 
 /**
- * ElastiCache requires these of whoever exports a snapshot.
+ * ElastiCache requires the caller to have these permissions to export a snapshot.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-exporting.html
  */
 const writeExports = (context: RegionContext): Grant => {
@@ -122,7 +126,7 @@ const writeExports = (context: RegionContext): Grant => {
       because: namedByTime,
       resources: [`${own}/*`],
     }),
-    // In a shared role, this would also stop the steps that write and delete manifests.
+    // In a shared role, this would also block the steps that write and delete manifests.
     grant({
       sid: 'SpareManifests',
       effect: Effect.DENY,
@@ -133,7 +137,7 @@ const writeExports = (context: RegionContext): Grant => {
       sid: 'ListBuckets',
       actions: ['s3:ListAllMyBuckets'],
       resources: ['*'],
-      because: 'S3 takes no resource for this call.',
+      because: 'This action has no resource-level permissions.',
     }),
   );
 };

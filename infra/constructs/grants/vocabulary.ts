@@ -10,7 +10,7 @@ import { recordGrants } from './records.ts';
 import { executionGrants, noticeGrants } from './runs.ts';
 import { serviceGrants } from './services.ts';
 
-/** All permissions that a function in a member Region can get, by name. */
+/** All permissions that a function in a member Region can be granted, keyed by name. */
 export const grantsAt = (
   context: RegionContext,
   { journal, topics }: { readonly journal: ITable; readonly topics: Topics },
@@ -27,13 +27,13 @@ export const grantsAt = (
 });
 export type Grants = ReturnType<typeof grantsAt>;
 
-/** What a construct with functions is given. */
+/** The props of a construct that creates functions. */
 export interface Granted {
   readonly context: RegionContext;
   readonly allow: Grants;
 }
 
-/** What it takes to read the state of a datastore. The only write is that of a canary key. */
+/** The grants for reading a datastore's state. The only write is to a canary key. */
 const readSituation = (allow: Grants) => [
   allow.readRoles,
   allow.readMembers,
@@ -46,10 +46,10 @@ const readSituation = (allow: Grants) => [
 ];
 
 /**
- * What it takes to assess an outage. `AssessHealth` does it first. `PromoteRegion`, `SwitchOver` and
- * `SeparateRegion` repeat it just before they call ElastiCache.
+ * The grants for assessing an outage. `AssessHealth` assesses it first. `PromoteRegion`, `SwitchOver` and
+ * `SeparateRegion` repeat the assessment just before they call ElastiCache.
  */
 export const assessOutage = (allow: Grants) => [...readSituation(allow), allow.askWitness, allow.readAlarms];
 
-/** What it takes to decide what to publish. The clients' alarms are read once data has stopped, and hourly. */
+/** The grants for deciding what to publish. The client alarms are read hourly and whenever replication has stopped. */
 export const assessPublication = (allow: Grants) => [...readSituation(allow), allow.readAlarms];
