@@ -1,28 +1,29 @@
 import * as z from 'zod';
 import { DatastoreName, Instant, Region } from '../functions/contract/region.ts';
 
-/** Whether evidence speaks for or against what was done. */
+/** Whether a piece of evidence supports or opposes the action that was taken. */
 const Weight = z.enum(['for', 'against', 'unknown']);
 
-/** An event at one instant, or one that lasted until another instant. */
+/** An event that occurred at one instant or lasted for a period. */
 export const TimelineEvent = z.strictObject({
   at: Instant,
   until: Instant.optional(),
   what: z.string(),
   detail: z.string().optional(),
   /**
-   * `trouble`: something was broken. `work`: a step of a run. `change`: a lasting change. `people`: people were needed.
+   * `trouble` is an outage, alarm or failure, `work` is a step of a run, `change` is a lasting change, and `people`
+   * means that an operator was needed.
    */
   kind: z.enum(['trouble', 'work', 'change', 'people']),
-  /** A step of a run that did not succeed. `detail` says why. */
+  /** Set for a step that did not succeed. `detail` gives the reason. */
   isFailed: z.boolean().optional(),
 });
 export type TimelineEvent = z.infer<typeof TimelineEvent>;
 
-/** A number that people read first. */
+/** A key figure at the top of the report. */
 const Amount = z.strictObject({ value: z.string(), note: z.string().optional() });
 
-/** `besides` is a second amount of the same weight, such as the loss of another kind of client. */
+/** `besides` is a second, equally important amount, such as the loss for another kind of client. */
 export const Figure = Amount.extend({ name: z.string(), besides: Amount.optional() });
 export type Figure = z.infer<typeof Figure>;
 
@@ -31,19 +32,19 @@ export const Wait = z.strictObject({
   from: Instant,
   /** Absent if the wait had not ended. */
   until: Instant.optional(),
-  /** `clients`: they measured it themselves. `run`: derived from what the run saw. */
+  /** `clients` if the clients measured it themselves, or `run` if it is derived from the run's observations. */
   by: z.enum(['clients', 'run']),
 });
 export type Wait = z.infer<typeof Wait>;
 
-/** A part of the time in which clients could not write. */
+/** A portion of the time in which clients could not write. */
 export const Stage = z.strictObject({ what: z.string(), kind: TimelineEvent.shape.kind, ms: z.number() });
 export type Stage = z.infer<typeof Stage>;
 
 export const Point = z.strictObject({ at: Instant, value: z.number() });
 export type Point = z.infer<typeof Point>;
 
-/** Values over time. With `steps`, each value holds for one period. A period without data has no point. */
+/** A time series. With `steps`, each value applies to one period. A period without data has no point. */
 export const Plot = z.strictObject({
   title: z.string(),
   about: z.string(),
@@ -53,7 +54,7 @@ export const Plot = z.strictObject({
 });
 export type Plot = z.infer<typeof Plot>;
 
-/** A criterion of a game day, or a check of a drill. */
+/** A game day criterion or a drill check. */
 export const Check = z.strictObject({
   what: z.string(),
   passed: z.boolean(),
@@ -63,14 +64,14 @@ export const Check = z.strictObject({
 });
 
 export const Decision = z.strictObject({
-  /** The Region that decided, and the time of the check that decided. */
+  /** The Region that made the decision, and the time of the deciding check. */
   by: Region,
   at: Instant,
   reason: z.string(),
   evidence: z.array(z.strictObject({ what: z.string(), weight: Weight, seen: z.string() })),
-  /** The objections that held the run. */
+  /** The guards that blocked the run. */
   objections: z.array(z.strictObject({ guard: z.string(), reason: z.string() })),
-  /** The objections that people overrode. */
+  /** The guards that an operator overrode. */
   waived: z.array(z.strictObject({ guard: z.string(), reason: z.string() })),
 });
 export type Decision = z.infer<typeof Decision>;
@@ -78,7 +79,7 @@ export type Decision = z.infer<typeof Decision>;
 const Endpoint = z.strictObject({ endpoint: z.string(), about: z.string().optional() });
 export type Endpoint = z.infer<typeof Endpoint>;
 
-/** What was published in one place, before and after the run. Absent if unknown. */
+/** The endpoint published in one location before and after the run. Each is absent if unknown. */
 export const Publication = z.strictObject({
   what: z.string(),
   where: z.string(),
@@ -90,17 +91,19 @@ export type Publication = z.infer<typeof Publication>;
 
 export const Loss = z.strictObject({
   /**
-   * `possible`: acknowledged writes may be lost. If `boundMs` is known, these are the writes of about the last
-   * `boundMs` milliseconds. `since-backup`: all writes after `recoveryPoint` are lost. Without that member, the cache
+   * `possible` means that acknowledged writes may be lost. If `boundMs` is set, they are the writes from about the last
+   * `boundMs` milliseconds.
+   *
+   * `since-backup` means that all writes after `recoveryPoint` are lost. If `recoveryPoint` is absent, the cache
    * started empty.
    */
   verdict: z.enum(['none', 'possible', 'since-backup', 'nothing-moved']),
-  /** The Region of the old primary. */
+  /** The old primary Region. */
   from: Region.optional(),
   boundMs: z.number().optional(),
-  /** The data that the old primary held at this time is kept. By the clock of its Region. */
+  /** The data that the old primary had at this time is preserved. Based on the clock in its Region. */
   recoveryPoint: Instant.optional(),
-  /** What the clients of a drill counted. */
+  /** The counts from a drill's clients. */
   counted: z
     .array(
       z.strictObject({
@@ -126,17 +129,17 @@ export const RunLine = z.strictObject({
 export type RunLine = z.infer<typeof RunLine>;
 
 /**
- * The report of one run, or of a game day with its runs. The HTML page shows exactly this data. Programs may rely on
- * every member: a change that they would misread increases `version`.
+ * The report of one run, or of a game day and its runs. The HTML page shows exactly this data. Programs can rely on
+ * every field, because any breaking change increments `version`.
  */
 export const Report = z.strictObject({
   version: z.literal(1),
   kind: z.enum(['failover', 'switchover', 'dry run', 'game day', 'restore']),
-  /** Set if the run did not happen on AWS. A `drill` is a run in the sandbox whose clients counted their writes. */
+  /** Set if the run did not take place on AWS. A `drill` is a sandbox run whose clients counted their writes. */
   rehearsal: z.enum(['drill', 'sandbox']).optional(),
   datastore: DatastoreName,
   region: Region,
-  /** The instant from which times are counted, and what happened then. */
+  /** The reference time for all relative times, and the event that occurred then. */
   origin: z.strictObject({ at: Instant, what: z.string() }),
   writtenAt: Instant,
   verdict: z.strictObject({
@@ -145,25 +148,25 @@ export const Report = z.strictObject({
     sentences: z.array(z.string()),
   }),
   figures: z.array(Figure),
-  /** Who could not write, and when. */
+  /** The clients that could not write, and when. */
   waits: z.array(Wait),
-  /** Where that time went. For a game day, the sum of its moves. */
+  /** The breakdown of that downtime. For a game day, it is the sum of all moves. */
   stages: z.array(Stage).optional(),
   happenings: z.array(TimelineEvent),
   plots: z.array(Plot),
   loss: Loss,
   decision: Decision.optional(),
-  /** The people involved, by the names that they gave themselves. */
+  /** The people involved, with their self-reported names. */
   people: z.array(z.strictObject({ who: z.string(), did: z.string() })),
   published: z.array(Publication),
-  /** The criteria of a game day, with their results. */
+  /** A game day's criteria and their results. */
   criteria: z.array(Check),
-  /** The checks of a drill, with their results. */
+  /** A drill's checks and their results. */
   checks: z.array(Check),
-  /** What was simulated instead of real. Empty if everything ran on AWS. */
+  /** The parts that were simulated. Empty if everything ran on AWS. */
   simulated: z.array(z.string()),
   runs: z.array(RunLine),
-  /** What could not be read, and why. */
+  /** The data that could not be read, with the reasons. */
   unread: z.array(z.string()),
 });
 export type Report = z.infer<typeof Report>;

@@ -3,16 +3,19 @@ import { failureKindOf, isDenial, isThrottled } from '../functions/shared/call-r
 import { deniedIn } from '../functions/shared/denial.ts';
 import { errorMessage, isRefusal, messageOf, plainMessage, remedyOf } from '../functions/shared/errors.ts';
 
-/** Why a step or a run failed. Our own errors have a message for people. Those of AWS and its SDK do not. */
+/**
+ * Explains why a step or run failed. This project's own errors have a readable message, but errors from AWS and the SDK
+ * do not.
+ */
 export const whyFailed = (error: CaughtError): string => {
   const message = errorMessage(error);
   const isOurs = remedyOf(error.Error) !== undefined && Boolean(error.Cause);
   return denial(message) ?? (isOurs ? plainMessage(message) : byName(error.Error));
 };
 
-/** Why a call of the report itself failed. */
+/** Explains why one of the report's own reads failed. */
 export const whyUnread = (error: unknown): string => {
-  if (failureKindOf(error) === 'dark') return 'no answer';
+  if (failureKindOf(error) === 'dark') return 'no response';
   const { name = 'Error' } = Object(error);
   return denial(messageOf(error)) ?? (name === 'Error' ? messageOf(error) : byName(name));
 };
@@ -23,8 +26,8 @@ const denial = (message: string): string | undefined => {
 };
 
 const byName = (name: string): string => {
-  if (/timed?out/i.test(name)) return 'no answer came in time';
+  if (/timed?out/i.test(name)) return 'the request timed out';
   if (isThrottled({ name })) return 'AWS throttled the call';
   if (isDenial(name)) return 'AWS denied the call';
-  return isRefusal({ Error: name }) ? `AWS refused the call (${name})` : `the error was ${name}`;
+  return isRefusal({ Error: name }) ? `AWS rejected the call (${name})` : `the error was ${name}`;
 };

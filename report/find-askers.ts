@@ -8,13 +8,13 @@ import { requestsOf } from './compose/requests.ts';
 import type { PastRun } from './read-history.ts';
 import type { RunRecord } from './source.ts';
 
-/** The longest time for which a policy lets a request wait. Its run may end that long after the outage. */
+/** The longest time that a policy allows an approval request to wait. Its run can end this long after the outage. */
 const maxWaitMs = dayMs;
 
-/** Each run costs several calls. The first requests of an outage matter most. */
+/** Each run costs several calls, and an outage's first requests matter most. */
 const maxRead = 30;
 
-/** The other runs of a Region that asked for approval during the outage of `main`, with their steps. */
+/** Finds a Region's other runs that requested approval during the outage of `main`, with their steps. */
 export const askersIn = async (
   place: Place,
   { main, past, now }: { readonly main: RunRecord; readonly past: readonly PastRun[]; readonly now: number },
@@ -45,12 +45,12 @@ export const askersIn = async (
 
 const beginningOf = (main: RunRecord): number | undefined => {
   const { held } = gameDayOf(main).state?.movedAway ?? {};
-  // A game day itself names the run that called a promotion.
+  // If a promotion was requested, the game day itself identifies the run that requested it.
   if (held && !held.call) return Date.parse(held.fence.raisedAt);
   const outage = outageOf(knownOf(main));
   return outage?.lastGoodAt ?? outage?.firstBadAt;
 };
 
-/** A run that a guard or another run's claim held has asked nobody. */
+/** A run that was held by a guard or by another run's lock did not request approval. */
 const mayHaveAsked = ({ workflow, outcome, kept }: PastRun): boolean =>
   workflow === 'failover' && (outcome === 'failed' || ![undefined, 'ClaimRefused'].includes(Object(kept).heldBy));

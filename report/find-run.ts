@@ -8,12 +8,12 @@ import { downSinceOf } from './compose/restore-outage.ts';
 import type { PastRun } from './read-history.ts';
 import type { RunRecord } from './source.ts';
 
-/** The named run does not exist, or the datastore has no runs. */
+/** The specified run does not exist, or the datastore has no runs. */
 export class UnknownRun extends Error {
   override readonly name = 'UnknownRun';
 }
 
-/** Finds the run with this name or ARN. By default, the newest run that changed something, or else the newest. */
+/** Finds the run with this name or ARN. Defaults to the latest run that made a change, or otherwise the latest run. */
 export const findRun = async (
   reported: ReportedDatastore,
   past: readonly PastRun[],
@@ -22,17 +22,17 @@ export const findRun = async (
   const { datastore, regions } = reported;
   const known = wanted === undefined ? (past.find(({ counts }) => counts) ?? past[0]) : undefined;
   const run = wanted ?? known?.run;
-  if (run === undefined) throw new UnknownRun(`${datastore} has no finished run in ${regions.join(', ')}`);
+  if (run === undefined) throw new UnknownRun(`${datastore} has no finished runs in ${regions.join(', ')}`);
   const named = run.startsWith('arn:') ? [run.split(':')[3] ?? ''] : regions;
   let failure: unknown;
   for (const region of known ? [known.region] : named) {
     const found = await readExecution(reported, { region, run }).catch((error: unknown) => {
       const isDark = failureKindOf(error) === 'dark';
-      failure = isDark ? new UnknownRun(`${run} was not found, and ${region} does not answer`) : error;
+      failure = isDark ? new UnknownRun(`${run} was not found, and ${region} is not responding`) : error;
     });
     const owner = found && subjectOf(found);
     if (owner !== undefined && owner !== datastore)
-      throw new UnknownRun(`${run} is a run of ${owner}, not of ${datastore}`);
+      throw new UnknownRun(`${run} belongs to ${owner}, not to ${datastore}`);
     if (found) return found;
   }
   const kept = past.find((each) => each.run === run.split(':').at(-1));
@@ -41,13 +41,16 @@ export const findRun = async (
   throw new UnknownRun(`${datastore} has no run named ${run} in ${regions.join(', ')}`);
 };
 
-/** The datastore or cache of a run, by the input of its last state. */
+/** Extracts a run's datastore or cache from the input of its last state. */
 const subjectOf = ({ state }: RunRecord): unknown => {
   const { run, day, restore, datastore, cache } = Object(state);
   return run?.datastore ?? day?.datastore ?? restore?.cache ?? datastore ?? cache;
 };
 
-/** The other runs in the report: for a game day its switchovers, otherwise those that ended during the same outage. */
+/**
+ * Reads the other runs for the report: a game day's switchovers, or otherwise the runs that ended during the same
+ * outage.
+ */
 export const othersOf = async (
   reported: ReportedDatastore,
   main: RunRecord,
@@ -64,7 +67,9 @@ export const othersOf = async (
   return read.filter((each) => each !== undefined);
 };
 
-/** The most other runs to show. More add nothing, because a run that holds is started again every minute. */
+/**
+ * The maximum number of other runs to show. More would add nothing, because a held run is started again every minute.
+ */
 const maxBesides = 10;
 
 const besides = (main: RunRecord, past: readonly PastRun[]): PastRun[] => {
@@ -77,7 +82,7 @@ const besides = (main: RunRecord, past: readonly PastRun[]): PastRun[] => {
     .slice(0, maxBesides);
 };
 
-/** Builds the record of a run from its note in the journal, after Step Functions has deleted the execution. */
+/** Rebuilds a run from its journal record, after Step Functions has deleted the execution. */
 export const fromNote = ({ run, region, workflow, endedAt, outcome, kept }: PastRun): RunRecord => {
   const { state, ...output } = Object(kept);
   const startedAt = Date.parse(Object(Object(state).run).openedAt ?? output.openedAt);

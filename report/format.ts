@@ -1,4 +1,6 @@
-/** A duration, such as `2.4 s`, `44 s`, `4 min 10 s` or `2 h 5 min`. Only one below 10 s has a decimal. */
+/**
+ * Formats a duration, such as `2.4 s`, `44 s`, `4 min 10 s` or `2 h 5 min`. Only durations under 10 s have a decimal.
+ */
 export const lengthOf = (ms: number): string => {
   if (Math.abs(ms) < 100) return `${Math.round(ms)} ms`;
   const whole = Math.round(ms / 1000);
@@ -11,14 +13,14 @@ export const lengthOf = (ms: number): string => {
 
 export const isoOf = (ms: number): string => new Date(ms).toISOString();
 
-/** The time of day of an instant, for use in sentences. */
+/** Formats the time of day for use in sentences. */
 export const timeOf = (at: string): string => `${at.slice(11, 19)} UTC`;
 
-/** The date and time of an instant. */
+/** Formats the date and time. */
 export const dateTimeOf = (at: string): string => `${at.slice(0, 10)} ${timeOf(at)}`;
 
-/** `1,234`. */
+/** Formats a number, such as `1,234`. */
 export const numberOf = (count: number): string => count.toLocaleString('en-US');
 
-/** `1 write`, `2 writes`. */
+/** Formats a count with its noun, such as `1 write` or `2 writes`. */
 export const counted = (count: number, noun: string): string => `${numberOf(count)} ${noun}${count === 1 ? '' : 's'}`;

@@ -5,13 +5,13 @@ import { htmlOf } from './html/page.ts';
 import type { Source } from './source.ts';
 
 /**
- * The report of a run, as data and as one HTML file that shows the data. `readSource` reads the input. Pure: the same
- * source always gives the same report.
+ * Builds a run's report as data and as a single HTML file that shows the data. `readSource` reads the input. Pure: the
+ * same source always produces the same report.
  */
 export const reportOf = (source: Source): { readonly html: string; readonly json: Report } => {
   const json = Report.parse(JSON.parse(JSON.stringify(composed(source)), harmless));
   return { html: htmlOf(json), json };
 };
 
-/** Removes characters that hide or reorder text, because names and reasons come from people and other services. */
+/** Removes characters that hide or reorder text, because names and reasons come from users and other services. */
 const harmless = (_: string, value: unknown): unknown => (typeof value === 'string' ? plainLine(value) : value);

@@ -7,7 +7,8 @@ import { type Note, readNotes } from './aws/read-notes.ts';
 import { whyUnread } from './failure.ts';
 
 /**
- * A run from the journal of its Region. The journal keeps runs that moved the primary for ever, and others for 90 days.
+ * A run from its Region's journal. The journal keeps runs that moved the primary indefinitely, and other runs for 90
+ * days.
  */
 export interface PastRun {
   readonly run: string;
@@ -17,20 +18,20 @@ export interface PastRun {
   readonly endedAt: number;
   readonly outcome: string;
   readonly reason: string;
-  /** Whether the run changed something, or judged a game day. */
+  /** Whether the run made a change or evaluated a game day. */
   readonly counts: boolean;
-  /** The whole content of the note. */
+  /** The full content of the journal record. */
   readonly kept: unknown;
 }
 
 interface PastRuns {
-  /** Newest first. */
+  /** Most recent first. */
   readonly runs: readonly PastRun[];
   /** The journals that could not be read, with the reason. */
   readonly unread: readonly string[];
 }
 
-/** Reads the runs from the journals of all Regions that answer. If none answers, rejects with the first failure. */
+/** Reads the runs from the journals of all Regions that respond. If none responds, rejects with the first failure. */
 export const readHistory = async ({
   connect,
   deployment,
@@ -43,7 +44,7 @@ export const readHistory = async ({
         const notes = await readNotes({ connect, deployment, datastore, region });
         return { runs: notes.map((note) => pastRun(note, region)), unread: [], error: undefined };
       } catch (error) {
-        return { runs: [], unread: [`the journal of ${region}: ${whyUnread(error)}`], error };
+        return { runs: [], unread: [`the journal in ${region}: ${whyUnread(error)}`], error };
       }
     }),
   );
@@ -55,7 +56,7 @@ export const readHistory = async ({
   };
 };
 
-/** The note of a run or game day that ended with a result. The note of a failed run is the text of its page. */
+/** The record of a run or game day that ended with a result. For a failed run, the record is the text of its page. */
 const End = z.object({
   outcome: z.string().optional(),
   verdict: z.string().optional(),

@@ -16,8 +16,8 @@ import { readHistory } from './read-history.ts';
 import type { PublishedVersion, RunRecord, Source } from './source.ts';
 
 /**
- * Reads all data for the report of a run, from every Region that answers. `run` is the name or ARN of an execution. By
- * default, it is the newest run that changed something, or else the newest. Changes nothing.
+ * Reads all data for a run's report from every Region that responds. `run` is an execution name or ARN. It defaults to
+ * the latest run that made a change, or otherwise the latest run. Read-only.
  */
 export const readSource = async (
   subject: ReportedDatastore,
@@ -44,10 +44,10 @@ export const readSource = async (
       const place = { connect, deployment, datastore, region };
       const services = servicesOf(subject, region);
       const [versions, alarms, askers, note] = await Promise.all([
-        attempt(`the parameter of ${region}`, [], () => readPublished(place)),
-        attempt(`the alarms of ${region}`, [], () => readAlarms(place, window)),
-        attempt(`the requests for approval of ${region}`, [], () => askersIn(place, { main, past: history.runs, now })),
-        services.length > 0 ? attempt(`the restarts of ${region}`, undefined, () => readRestarts(place)) : undefined,
+        attempt(`the parameter in ${region}`, [], () => readPublished(place)),
+        attempt(`the alarms in ${region}`, [], () => readAlarms(place, window)),
+        attempt(`the approval requests in ${region}`, [], () => askersIn(place, { main, past: history.runs, now })),
+        services.length > 0 ? attempt(`the restarts in ${region}`, undefined, () => readRestarts(place)) : undefined,
       ]);
       published[region] = versions;
       const hosts = hostsOf(versions, { region, window });
@@ -57,7 +57,7 @@ export const readSource = async (
         services: services.length > 0 ? [{ region, services, note }] : [],
         metrics:
           hosts.length > 0
-            ? await attempt(`the metrics of ${region}`, [], () => readMetrics(place, { hosts, window, now }))
+            ? await attempt(`the metrics in ${region}`, [], () => readMetrics(place, { hosts, window, now }))
             : [],
       };
     }),
@@ -78,14 +78,14 @@ export const readSource = async (
   };
 };
 
-/** An execution says more than the note of the same run. */
+/** Prefers the execution, which has more detail than the journal record of the same run. */
 const withAskers = (noted: readonly RunRecord[], askers: readonly RunRecord[]): readonly RunRecord[] => {
   if (askers.length === 0) return noted;
   const byName = new Map([...noted, ...askers].map((run) => [`${run.region} ${run.name}`, run]));
   return [...byName.values()].sort((a, b) => b.startedAt - a.startedAt);
 };
 
-/** How much time before and after the runs is shown, for comparison. */
+/** The time shown before and after the runs, for comparison. */
 const marginMs = 10 * minuteMs;
 
 const beginOf = (run: RunRecord): number =>
@@ -96,7 +96,10 @@ const windowOf = (runs: readonly RunRecord[], now: number): Window => ({
   to: Math.min(now, Math.max(...runs.map(({ endedAt }) => endedAt ?? now)) + marginMs),
 });
 
-/** The Region's own endpoints that were published in the window. A secondary has none then, so its last one counts. */
+/**
+ * Lists the Region's own endpoints that were published during the window. A secondary has none in the window, so its
+ * last published endpoint is used.
+ */
 const hostsOf = (
   versions: readonly PublishedVersion[],
   { region, window }: { readonly region: string; readonly window: Window },

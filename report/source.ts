@@ -9,26 +9,29 @@ export interface Source {
   readonly datastore: string;
   /** The run that the report is about. */
   readonly run: RunRecord;
-  /** For a game day, the runs that it started, oldest first. Otherwise other runs of the same outage, newest first. */
+  /**
+   * For a game day, the runs that it started, oldest first. Otherwise, the other runs during the same outage, most
+   * recent first.
+   */
   readonly others: readonly RunRecord[];
-  /** All stored versions of the published record, by Region, oldest first. */
+  /** All stored versions of the endpoint parameter, by Region, oldest first. */
   readonly published: Readonly<Record<Region, readonly PublishedVersion[]>>;
-  /** The host to which the DNS record points now. It is read only if the run could not change the record. */
+  /** The host that the DNS record currently points to. It is read only if the run could not update the record. */
   readonly dnsTarget?: string | undefined;
-  /** The listed ECS services of each Region, and what `Restart` has noted there. */
+  /** Each Region's listed ECS services and the state that `Restart` has recorded there. */
   readonly services?: readonly { region: Region; services: readonly EcsService[]; note: RestartNote | undefined }[];
   readonly alarms: readonly AlarmChange[];
   readonly metrics: readonly Metric[];
-  /** What could not be read, and why. */
+  /** The data that could not be read, with the reasons. */
   readonly unread: readonly string[];
   readonly readAt: number;
-  /** The endpoint of the sandbox, if the data does not come from AWS. */
+  /** The sandbox endpoint, if the data does not come from AWS. */
   readonly endpoint?: string | undefined;
-  /** What a drill saw from outside AWS. */
+  /** A drill's observations from outside AWS. */
   readonly observed?: Observed | undefined;
 }
 
-/** A run, from its execution or from its note in the journal. */
+/** A run, taken from its execution or from its journal record. */
 export interface RunRecord {
   readonly name: string;
   readonly region: Region;
@@ -46,12 +49,12 @@ export interface RunRecord {
   readonly failure?: { readonly error: string; readonly cause: string } | undefined;
 }
 
-/** The time that a run spent in a state of the workflow. */
+/** The time that a run spent in a workflow state. */
 export interface Step {
   readonly name: string;
   readonly from: number;
   readonly to?: number | undefined;
-  /** The error with which the state ended. A failed attempt that was repeated with success does not count. */
+  /** The error that the state ended with. A failed attempt that was retried successfully is ignored. */
   readonly error?: CaughtError | undefined;
 }
 
@@ -74,13 +77,16 @@ export interface Metric {
   readonly points: readonly { readonly at: number; readonly value: number }[];
 }
 
-/** What a drill saw from outside AWS: its clients, its servers, and its own actions. Times are in Unix milliseconds. */
+/**
+ * A drill's observations from outside AWS, covering its clients, its servers and its own actions. Times are in Unix
+ * milliseconds.
+ */
 export interface Observed {
-  /** The start of the drill: the loss of a Region, or a request. */
+  /** The start of the drill, which is either a Region outage or a request. */
   readonly origin: { readonly at: number; readonly what: string };
   readonly happenings: readonly TimelineEvent[];
   readonly clients: readonly ObservedClient[];
-  /** The age of the primary's newest heartbeat in the Region that takes over, at each check. */
+  /** The age of the primary's latest heartbeat in the Region that takes over, at each check. */
   readonly heartbeats: readonly { readonly at: number; readonly ageMs: number }[];
   readonly record?: Publication | undefined;
   readonly checks: Report['checks'];
@@ -90,12 +96,16 @@ export interface Observed {
 export interface ObservedClient {
   readonly name: string;
   /**
-   * Whether the client has the settings that docs/clients.md recommends. A client without them shows what they prevent.
+   * Whether the client has the settings that docs/clients.md recommends. A client without them demonstrates what they
+   * prevent.
    */
   readonly isSetUp: boolean;
   readonly acknowledged: number;
   readonly lost: number;
   readonly writes: readonly { readonly at: number; readonly region: string }[];
-  /** From the last write that one Region acknowledged to the first write that the next Region acknowledged. */
+  /**
+   * Each wait runs from the last write that one Region acknowledged to the first write that the next Region
+   * acknowledged.
+   */
   readonly waits: readonly { readonly from: number; readonly to?: number | undefined }[];
 }

@@ -2,7 +2,7 @@ import type { Deployment } from '../../functions/contract/deployment.ts';
 import type { WithServices } from '../../functions/contract/ecs-services.ts';
 import type { Region } from '../../functions/contract/region.ts';
 
-/** Makes an SDK client for a Region. The caller decides on credentials, timeouts and the endpoint. */
+/** Creates an SDK client for a Region. The caller controls the credentials, timeouts and endpoint. */
 export type Connect = <Client extends { destroy: () => void }>(
   Constructor: new (config: { readonly region: string }) => Client,
   region: Region,
@@ -13,7 +13,7 @@ export interface ReportedDatastore {
   readonly connect: Connect;
   readonly deployment: Deployment;
   readonly datastore: string;
-  /** Every Region that may have a member of the datastore, and so a journal. */
+  /** Every Region that may have a member of the datastore, and therefore a journal. */
   readonly regions: readonly Region[];
   readonly ecsServices?: WithServices['ecsServices'];
 }

@@ -11,7 +11,7 @@ import { dayMs } from '../../functions/shared/time.ts';
 import type { AlarmChange, Metric } from '../source.ts';
 import type { Place, Window } from './connect.ts';
 
-/** The state changes of the alarm that starts a failover, oldest first. */
+/** Reads the state changes of the alarm that starts a failover, oldest first. */
 export const readAlarms = async (
   { connect, region, datastore }: Place,
   { from, to }: Window,
@@ -42,7 +42,9 @@ interface Wanted {
   readonly now: number;
 }
 
-/** The writes to the primary nodes, and the longest replication lag. Only a replication group has these metrics. */
+/**
+ * Reads the writes to the primary nodes and the maximum replication lag. Only replication groups have these metrics.
+ */
 export const readMetrics = async (
   { connect, region }: Place,
   { hosts, window, now }: Wanted,
@@ -79,8 +81,9 @@ interface Sample {
 }
 
 /**
- * A replica counts replicated writes and expiries too. `IsMaster` is 1 or 0, and has the role at that time.
- * DescribeReplicationGroups has only the present role, and none in cluster mode.
+ * Keeps only the writes to primary nodes, because a replica also counts replicated writes and expirations. `IsMaster`
+ * is 1 or 0 and reflects the role at that time. DescribeReplicationGroups reports only the current role, and none in
+ * cluster mode.
  */
 const onPrimaries = (writes: readonly Sample[], roles: readonly Sample[]): readonly Sample[] => {
   const keyOf = ({ node, at }: Sample): string => `${node} ${at}`;
@@ -90,15 +93,15 @@ const onPrimaries = (writes: readonly Sample[], roles: readonly Sample[]): reado
     .map((sample) => (isPrimary.get(keyOf(sample)) ? sample : { ...sample, value: 0 }));
 };
 
-/** One value for each time, oldest first. */
+/** Aggregates the samples into one value per timestamp, oldest first. */
 const joined = (samples: readonly Sample[], join: (values: readonly number[]) => number): Metric['points'] =>
   [...Map.groupBy(samples, ({ at }) => at)]
     .map(([at, own]) => ({ at, value: join(own.map(({ value }) => value)) }))
     .sort((a, b) => a.at - b.at);
 
 /**
- * The metric period in seconds. CloudWatch keeps 1-minute periods for 15 days, 5-minute periods for 63, and hours for
- * 455.
+ * The metric period in seconds. CloudWatch retains 1-minute data for 15 days, 5-minute data for 63 days, and hourly
+ * data for 455 days.
  */
 const periodFor = (ageMs: number): number => {
   if (ageMs < 15 * dayMs) return 60;

@@ -17,7 +17,7 @@ import type { RunRecord, Step } from '../source.ts';
 import type { Place, Window } from './connect.ts';
 
 /**
- * Reads the execution with this name or ARN, from any workflow in the Region. Undefined if Step Functions has deleted
+ * Reads the execution with this name or ARN from any workflow in the Region. Undefined if Step Functions has deleted
  * it, which happens after 90 days.
  */
 export const readExecution = async (
@@ -36,7 +36,7 @@ export const readExecution = async (
   return undefined;
 };
 
-/** The workflows to which a run may belong, in the order in which they are tried. */
+/** The workflows that a run may belong to, in the order in which they are tried. */
 const workflows = ['failover', 'game-day', 'restore'];
 
 const arnsOf = async (
@@ -71,7 +71,7 @@ const recordOf = (described: DescribeExecutionOutput, steps: readonly Step[], st
   };
 };
 
-/** Reads the events without their data, because an execution has up to 25,000 of them. */
+/** Reads the events without their data, because an execution can have up to 25,000 of them. */
 const stepsOf = async (client: SFNClient, executionArn: string): Promise<readonly Step[]> => {
   const events: HistoryEvent[] = [];
   const input = { executionArn, includeExecutionData: false, maxResults: 1000 };
@@ -80,8 +80,8 @@ const stepsOf = async (client: SFNClient, executionArn: string): Promise<readonl
 };
 
 /**
- * Pairs each event that entered a state with the next event that left a state of that name. A state whose error was
- * caught is left too: then the event before in its branch is the failure. Pure.
+ * Pairs each state-entered event with the next state-exited event for the same state. A state whose error was caught
+ * also has an exit event, and the preceding event in its branch is the failure. Pure.
  */
 export const stepsIn = (events: readonly HistoryEvent[]): readonly Step[] => {
   const byId = new Map(events.map((event) => [event.id, event]));
@@ -96,20 +96,20 @@ export const stepsIn = (events: readonly HistoryEvent[]): readonly Step[] => {
   return steps;
 };
 
-/** Step Functions has a member of its own for each kind of failure, such as `lambdaFunctionTimedOutEventDetails`. */
+/** Step Functions uses a different field for each kind of failure, such as `lambdaFunctionTimedOutEventDetails`. */
 const errorIn = (event: HistoryEvent | undefined): Step['error'] => {
   const [, details] = Object.entries(event ?? {}).find(([name]) => /(Failed|TimedOut)EventDetails$/.test(name)) ?? [];
   return details && { Error: details.error ?? event?.type, Cause: details.cause };
 };
 
-/** The input of the last state. It contains all that the run knew in the end. */
+/** Reads the input of the last state, which contains everything that the run had learned by the end. */
 export const lastStateOf = async (client: SFNClient, executionArn: string): Promise<unknown> => {
   const command = new GetExecutionHistoryCommand({ executionArn, reverseOrder: true, maxResults: 100 });
   const { events = [] } = await client.send(command);
   return parseJson(events.find(({ stateEnteredEventDetails: entered }) => entered)?.stateEnteredEventDetails?.input);
 };
 
-/** The names of the runs that have left no note, because they still run or were stopped. */
+/** Lists the runs that have no journal record, because they are still running or were stopped. */
 export const unnotedRunsIn = async (
   { connect, datastore, region }: Place,
   { stateMachineArn, window }: { readonly stateMachineArn: string; readonly window: Window },

@@ -5,19 +5,19 @@ import { namesIn } from '../../functions/contract/deployment.ts';
 import { variables } from '../../functions/contract/settings.ts';
 import type { Place } from './connect.ts';
 
-/** What the journal keeps about a run for people. `Journal.note` writes it. */
+/** The journal's record of a run, kept for reports. `Journal.note` writes it. */
 export interface Note {
   /** The name of the execution. */
   readonly run: string;
   readonly workflow: 'failover' | 'game-day' | 'restore';
   readonly text: string;
-  /** Seconds since the Unix epoch. Undefined for runs that moved the primary, whose notes never expire. */
+  /** Seconds since the Unix epoch. Undefined for runs that moved the primary, whose records never expire. */
   readonly expiresAt: number | undefined;
 }
 
 /**
- * The run of an item named `note#<execution>`, `note#game-day <execution>` or `note#restore <execution>`. Other notes
- * have a space elsewhere in their names, and do not match.
+ * Parses an item name of the form `note#<execution>`, `note#game-day <execution>` or `note#restore <execution>`. Other
+ * notes have a space elsewhere in their names, so they do not match.
  */
 const runIn = (item: unknown): Pick<Note, 'run' | 'workflow'> | undefined => {
   const [, workflow, run] = /^note#(?:(game-day|restore) )?(\S+)$/.exec(String(item)) ?? [];
@@ -25,7 +25,7 @@ const runIn = (item: unknown): Pick<Note, 'run' | 'workflow'> | undefined => {
   return { run, workflow: workflow === 'game-day' || workflow === 'restore' ? workflow : 'failover' };
 };
 
-/** Reads all notes on runs of a datastore from a Region's journal, in no particular order. */
+/** Reads all run records for a datastore from a Region's journal, in no particular order. */
 export const readNotes = async ({ connect, deployment, region, datastore }: Place): Promise<readonly Note[]> => {
   const client = connect(DynamoDBClient, region);
   const query = {
@@ -44,12 +44,12 @@ export const readNotes = async ({ connect, deployment, region, datastore }: Plac
   return notes;
 };
 
-/** The name of the journal's table. CloudFormation generated it, and it is in the environment of `Reconcile`. */
+/** Reads the journal's table name, which CloudFormation generates, from the environment of `Reconcile`. */
 export const journalOf = async ({ connect, deployment, region }: Omit<Place, 'datastore'>): Promise<string> => {
   const command = new GetFunctionConfigurationCommand({ FunctionName: namesIn(deployment).reconcile });
   const { Environment } = await connect(LambdaClient, region).send(command);
   const name = Environment?.Variables?.[variables.journalTable];
   if (name === undefined)
-    throw new Error(`${namesIn(deployment).reconcile} in ${region} names no journal: deploy it again`);
+    throw new Error(`${namesIn(deployment).reconcile} in ${region} does not specify a journal table: redeploy it`);
   return name;
 };

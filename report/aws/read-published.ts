@@ -3,7 +3,7 @@ import { names } from '../../functions/contract/names.ts';
 import type { PublishedVersion } from '../source.ts';
 import type { Place } from './connect.ts';
 
-/** Reads all versions of a Region's published record, oldest first. Parameter Store keeps the last 100. */
+/** Reads all versions of a Region's endpoint parameter, oldest first. Parameter Store keeps the last 100. */
 export const readPublished = async ({ connect, region, datastore }: Place): Promise<readonly PublishedVersion[]> => {
   const client = connect(SSMClient, region);
   const versions: PublishedVersion[] = [];

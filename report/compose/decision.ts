@@ -10,8 +10,8 @@ type Piece = Decision['evidence'][number];
 type DecidingCheck = Pick<Assessment, 'decision' | 'evidence'>;
 
 /**
- * The check that decided, and its evidence. A run checks again right before it calls ElastiCache, so an earlier
- * assessment decides only if the run ended with it. Undefined if the run assessed nothing.
+ * Returns the deciding check and its evidence. A run checks again right before it calls ElastiCache, so an earlier
+ * assessment is decisive only if the run ended with it. Undefined if the run made no assessment.
  */
 export const decisionOf = (known: Known): Decision | undefined => {
   const { assessment, promotion, outcome, record } = known;
@@ -19,13 +19,13 @@ export const decisionOf = (known: Known): Decision | undefined => {
   if (!check) return undefined;
   const { decision, evidence } = check;
   const base = { by: record.region, at: isoOf(evidence.readAt), objections: [], waived: decision.waived };
-  // The check that stopped the run has left only its reason.
+  // Only the reason is recorded for the check that stopped the run.
   if (outcome?.heldBy === 'PlanChanged')
     return { ...base, at: outcome.closedAt, reason: sentenceOf(outcome.reason), evidence: [] };
   if (decision.action === 'wait' && calledBy(known))
     return {
       ...base,
-      reason: 'The run waited, and a later check found no objection. The evidence of that check was not recorded.',
+      reason: 'The run waited, and a later check found no blockers. The evidence of that check was not recorded.',
       evidence: piecesOf(check),
     };
   return {
@@ -40,25 +40,23 @@ export const decisionOf = (known: Known): Decision | undefined => {
 const calledBy = ({ promotion, promotionError, separation }: Known): boolean =>
   [promotion, promotionError, separation].some((each) => each !== undefined);
 
-/** Objections are not repeated here, because they are listed by their names. */
+/** Blockers are not repeated here, because they are listed by name. */
 const reasonFor = ({ decision, evidence }: DecidingCheck, known: Known): string => {
   const { action, code, reason, objections } = decision;
   const isStandInOnly = objections.length > 0 && objections.every(({ guard }) => isStandIn(guard, evidence));
   if (action === 'ask' && calledBy(known) && isStandInOnly) return standInLine(evidence, 'the approval took its place');
-  const found = objections.some(({ guard }) => guard === code)
-    ? 'The objections are listed below.'
-    : sentenceOf(reason);
+  const found = objections.some(({ guard }) => guard === code) ? 'The blockers are listed below.' : sentenceOf(reason);
   if (action !== 'ask' || known.outcome?.outcome === 'planned') return found;
-  return `${found} ${calledBy(known) ? 'The promotion was approved.' : 'The run asked for approval.'}`;
+  return `${found} ${calledBy(known) ? 'The promotion was approved.' : 'The run requested approval.'}`;
 };
 
-/** Explains why the evidence may have a confirmation against the promotion. */
+/** Explains why the evidence can include a signal that argues against the promotion. */
 const ruleFor = ({ trigger, roles }: Evidence): string =>
   trigger === 'automatic' && roles.here === 'SECONDARY'
-    ? ' Two of these three must confirm an outage: the test write, the AWS API and the client alarm.'
+    ? ' Two of these three signals must confirm an outage: the test write, the AWS API and the client alarm.'
     : '';
 
-/** Nothing is promoted if this Region is the primary already, so only the roles count then. */
+/** If this Region is already the primary, nothing is promoted, so only the roles matter. */
 const piecesOf = (check: DecidingCheck): Piece[] => {
   const { evidence } = check;
   if (evidence.roles.here === 'PRIMARY') return [rolesIn(evidence)];
@@ -84,7 +82,7 @@ const ofOutage = ({ evidence, decision }: DecidingCheck): Piece[] => {
   ];
 };
 
-/** For a switchover, the weights are reversed: a healthy primary speaks for it. */
+/** For a switchover, the weights are reversed, because a healthy primary is evidence in favour. */
 const ofMove = (evidence: Evidence): Piece[] => {
   const { lag } = evidence.move ?? {};
   return [
@@ -94,7 +92,7 @@ const ofMove = (evidence: Evidence): Piece[] => {
       ? []
       : [
           {
-            what: 'Does replication keep up?',
+            what: 'Is replication keeping up?',
             weight: lag === 'late' ? ('against' as const) : ('for' as const),
             seen:
               lag === 'late'
@@ -109,24 +107,30 @@ const ofMove = (evidence: Evidence): Piece[] => {
 const rolesIn = ({ roles, here }: Evidence): Piece => ({
   what: 'Is it clear which Region is the primary?',
   weight: roles.primary === undefined || roles.disagree.length > 0 ? 'against' : 'for',
-  seen: [`${here} sees ${roles.primary ?? 'no single Region'} as the primary`, ...roles.disagree].join('; '),
+  seen: [`${here} reports ${roles.primary ?? 'no single Region'} as the primary`, ...roles.disagree].join('; '),
 });
 
 const targetIn = ({ target, here }: Evidence): Piece => ({
   what: `Can ${here} take over?`,
   weight: target.faults.length > 0 ? 'against' : 'for',
-  seen: target.faults.join('; ') || 'all its shards are ready',
+  seen: target.faults.join('; ') || 'all of its shards are ready',
 });
 
-/** Each is worded so that "yes" speaks for the run: a failover needs the primary `down`, and a switchover `up`. */
+/**
+ * Each question is worded so that "yes" supports the run. A failover needs the primary to be `down`, and a switchover
+ * needs it to be `up`.
+ */
 const questions: Readonly<Record<Confirmation['by'] | 'data', Readonly<Record<'up' | 'down', string>>>> = {
-  data: { down: 'Has data from the primary stopped?', up: 'Does data from the primary arrive?' },
-  ownReach: { down: 'Does a test write confirm an outage?', up: 'Does the primary take a test write?' },
-  primaryApi: { down: "Does AWS's API confirm an outage?", up: "Does AWS answer in the primary's Region?" },
-  clientView: { down: 'Does a client alarm confirm an outage?', up: 'Are the client alarms quiet?' },
+  data: { down: 'Has replication from the primary stopped?', up: 'Is data arriving from the primary?' },
+  ownReach: { down: 'Does a test write confirm an outage?', up: 'Does the primary accept a test write?' },
+  primaryApi: { down: 'Does the AWS API confirm an outage?', up: 'Is the AWS API responding in the primary Region?' },
+  clientView: { down: 'Does a client alarm confirm an outage?', up: 'Are the client alarms clear?' },
 };
 
-/** What was seen of the primary. A sign speaks for the run if it shows the primary as the run needs it. */
+/**
+ * Lists the observations of the primary. A signal supports the run if it shows the primary in the state that the run
+ * needs.
+ */
 const signsIn = ({ dataArriving: data, confirmations }: Evidence, needed: 'up' | 'down'): readonly Piece[] => {
   const piece = (what: string, { verdict, detail }: Pick<Confirmation, 'verdict' | 'detail'>): Piece => ({
     what,

@@ -5,8 +5,9 @@ import { isoOf, lengthOf, timeOf } from '../format.ts';
 import type { Known } from './known.ts';
 
 /**
- * When the clients of DNS could follow a move. A run knows when it changed the record or raised the flag. Nothing
- * records when resolvers followed, or when `Reconcile` made a change that the run could not make.
+ * Describes when DNS clients could follow a cutover. A run knows when it updated the DNS record or raised the takeover
+ * flag. There is no record of when resolvers picked up the change, or of when `Reconcile` made a change that the run
+ * could not make.
  */
 export const dnsLines = (
   known: Known,
@@ -16,29 +17,29 @@ export const dnsLines = (
   const change = publication?.[1];
   if (!change) return [];
   const when = whenOf(record.steps.findLast(({ name }) => name === 'UpdateDns')?.to, wait);
-  // In a drill, a client of DNS has measured its own wait.
+  // In a drill, a DNS client has measured its own downtime.
   const ifUnmeasured = (text: string): readonly string[] => (wait?.by === 'clients' ? [] : [text]);
   if (!('failed' in change))
     return change.outcome === 'changed'
       ? ifUnmeasured(
-          `The run changed the DNS record${when}. Its clients waited longer, until the change had reached them.`,
+          `The run updated the DNS record${when}. DNS clients waited longer, until the change had propagated.`,
         )
       : [];
   if (parseCause(change.failed).code === 'FlagRaised')
     return [
-      `The run could not change the DNS record. It raised the flag instead${when}, which points the name of dns.takeover to the new primary.`,
-      ...ifUnmeasured("Clients of that name then still had to wait for Route 53's health check and for the TTL."),
+      `The run could not update the DNS record. Instead, it raised the takeover flag${when}, which points the dns.takeover name to the new primary.`,
+      ...ifUnmeasured('Clients that use that name then had to wait for the Route 53 health check and the TTL.'),
     ];
   return hasRecordFollowed(known, dnsTarget)
-    ? [`The run could not change the DNS record. It was changed later, and points to ${record.region} now.`]
-    : ['The run could not change the DNS record. Its clients still had the old address when the run ended.'];
+    ? [`The run could not update the DNS record. The record was updated later and now points to ${record.region}.`]
+    : ['The run could not update the DNS record. DNS clients still had the old address when the run ended.'];
 };
 
 /** Whether the DNS record now points to the endpoint that the run published. */
 export const hasRecordFollowed = ({ publication }: Known, dnsTarget: string | undefined): boolean =>
   publication !== undefined && 'record' in publication[0] && isHostOf(publication[0].record, dnsTarget);
 
-/** A note in the journal has no steps, and so no time. */
+/** A journal record has no steps, and therefore no timestamp. */
 const whenOf = (at: number | undefined, wait: Wait | undefined): string => {
   if (at === undefined) return '';
   return wait ? ` after ${lengthOf(at - Date.parse(wait.from))}` : ` at ${timeOf(isoOf(at))}`;

@@ -13,12 +13,12 @@ import { waitLine } from './waits.ts';
 const headlines: Readonly<Record<GameDayReport['verdict'], string>> = {
   passed: 'The game day passed',
   failed: 'The game day failed',
-  held: 'The game day did not begin',
-  planned: 'A dry run of a game day: nothing was changed',
+  held: 'The game day did not start',
+  planned: 'Game day dry run: nothing was changed',
 };
 const marks = { passed: 'good', failed: 'bad', held: 'quiet', planned: 'quiet' } as const;
 
-/** The result of a game day. */
+/** Builds the summary of a game day. */
 export const gameDayVerdict = (record: RunRecord, { waits, loss, requests }: Effects): Report['verdict'] => {
   const { state, report } = gameDayOf(record);
   if (!report) return unendedVerdict(record, { subject: 'The game day', error: state?.error });
@@ -36,15 +36,21 @@ export const gameDayVerdict = (record: RunRecord, { waits, loss, requests }: Eff
         ...answerLines(requests),
       ].join(' '),
       ...(report.outage && state?.movedAway?.isMoved
-        ? ['The game day paused writes on purpose, until a failover moved the primary.']
+        ? ['The game day deliberately paused writes until a failover moved the primary.']
         : []),
-      ...(moved && state ? [`The primary moved from ${state.day.home} to ${state.day.away}, and home again.`] : []),
-      ...stuck.map(([way, move]) => sentenceOf(`The move ${way} did not succeed: ${move?.detail ?? 'see the runs'}`)),
+      ...(moved && state ? [`The primary moved from ${state.day.home} to ${state.day.away}, and then back.`] : []),
+      ...stuck.map(([way, move]) =>
+        sentenceOf(`The ${way === 'home' ? 'failback' : 'move'} did not succeed: ${move?.detail ?? 'see the runs'}`),
+      ),
       ...(report.outage && !state?.movedAway?.isMoved ? [outageLine(report.outage)] : []),
       ...(waits.length > 0 ? [waitLine(waits)] : []),
       ...(loss.verdict === 'nothing-moved'
         ? []
-        : [loss.verdict === 'none' && !loss.counted ? 'Its moves lost no acknowledged write.' : lossLine(loss)]),
+        : [
+            loss.verdict === 'none' && !loss.counted
+              ? 'No acknowledged writes were lost during its moves.'
+              : lossLine(loss),
+          ]),
       sentenceOf(report.reason),
       ...(report.primary === undefined ? [] : [`At the end, the primary was in ${report.primary}.`]),
     ],

@@ -7,7 +7,8 @@ import { servedAtOf } from '../../functions/failover/outcome.ts';
 import type { RunRecord, Source } from '../source.ts';
 
 /**
- * Another version may have written the data. A member that this version cannot read is left out, and the rest is used.
+ * The data may have been written by another version. Any field that this version cannot parse is dropped, and the rest
+ * is used.
  */
 const lenient = <Type extends z.ZodType>(schema: Type) => schema.optional().catch(undefined);
 
@@ -30,7 +31,7 @@ const KnownState = z.object({
 });
 type KnownState = z.infer<typeof KnownState>;
 
-/** What is known about a run, from its execution or from the journal. */
+/** The facts about a run, taken from its execution or from the journal. */
 export interface Known extends KnownState {
   readonly record: RunRecord;
   readonly outcome: Outcome | undefined;
@@ -42,21 +43,24 @@ export const knownOf = (record: RunRecord): Known => ({
   outcome: knownParts(Outcome, record.output),
 });
 
-/** The runs that a report is about: one, or a game day and its moves. */
+/** The runs that a report covers: a single run, or a game day and its moves. */
 export const ownRuns = ({ run, others }: Source): readonly RunRecord[] =>
   run.workflow === 'game-day' ? [run, ...others] : [run];
 
-/** How the run's change of the DNS record failed. Undefined if it did not fail. */
+/** Returns the error from the run's DNS update. Undefined if the update did not fail. */
 export const dnsFailureOf = ({ publication }: Known): CaughtError | undefined =>
   publication && 'failed' in publication[1] ? publication[1].failed : undefined;
 
-/** What is known about a game day, which may not have ended. */
+/** Parses the state and report of a game day, which may still be running. */
 export const gameDayOf = ({ state, output }: RunRecord) => ({
   state: GameDayState.safeParse(state).data,
   report: knownParts(GameDayReport, output),
 });
 
-/** When clients could not write, by what the run saw. If its state cannot be read, the end of the run is used. */
+/**
+ * The period in which clients could not write, as observed by the run. If the run's state cannot be parsed, the period
+ * ends when the run ended.
+ */
 export const interruptionOf = (known: Known): { from: number; to: number } | undefined => {
   const { outcome } = known;
   if (outcome?.rtoMs === undefined) return undefined;
@@ -64,13 +68,16 @@ export const interruptionOf = (known: Known): { from: number; to: number } | und
   return { from: to - outcome.rtoMs, to };
 };
 
-/** An outage began between these two health checks. Pages and `gdf status` name it by the second. */
+/** An outage began between these two health checks. Pages and `gdf status` use the time of the second check. */
 export interface OutageStart {
   readonly lastGoodAt: number | undefined;
   readonly firstBadAt: number;
 }
 
-/** The outage that a failover saw. Undefined for any other run, and if no health check had failed. */
+/**
+ * Returns the start of the outage that a failover observed. Undefined for any other run, or if no health check had
+ * failed.
+ */
 export const outageOf = ({ run, assessment }: Known): OutageStart | undefined => {
   if (run?.mode !== 'failover' || isDryRun(run) || assessment?.evidence.badSince === undefined) return undefined;
   const { badSince, dataArriving } = assessment.evidence;
@@ -81,7 +88,10 @@ export const outageOf = ({ run, assessment }: Known): OutageStart | undefined =>
   };
 };
 
-/** When the run called ElastiCache. If the answer to the call was lost, the outcome still has its time. */
+/**
+ * Returns the time at which the run called ElastiCache. If the response was lost, the time is still available in the
+ * outcome.
+ */
 export const calledAtOf = (known: Known): number | undefined => {
   const { run, promotion, separation, outcome } = known;
   const at =
@@ -95,7 +105,7 @@ export interface Moved {
   readonly to: string;
 }
 
-/** The move of the primary by a run. Undefined if the run moved nothing. */
+/** Returns the primary change that a run made. Undefined if the run did not move the primary. */
 export const movedBy = ({ promotion, outcome, record }: Known): Moved | undefined => {
   const isDone = outcome && !['held', 'planned', 'adopted'].includes(outcome.outcome);
   return isDone ? { from: promotion?.from, to: record.region } : undefined;

@@ -5,15 +5,15 @@ import { type Known, movedBy } from './known.ts';
 import { backupLine } from './restore.ts';
 
 /**
- * The loss of writes, as the runs estimated it and as clients counted it. `isProven`: a game day has proven that the failover
- * in its outage lost nothing, which that run cannot know.
+ * Summarises lost writes, as estimated by the runs and as counted by clients. `isProven` means that a game day has
+ * verified that the failover during its outage lost nothing, which that run itself cannot know.
  */
 export const lossOf = (runs: readonly Known[], observed: Observed | undefined, isProven = false): Loss => {
   const moves = runs.filter((known) => movedBy(known));
   const lossy = moves.find(
     ({ outcome, run }) => outcome?.outcome !== 'lossless' && !(isProven && run?.mode !== 'switchover'),
   );
-  // A run that failed after the promotion has no outcome, but its promotion may have lost writes.
+  // A run that failed after the promotion has no outcome, but the promotion may have lost writes.
   const unended = runs.find(
     ({ outcome, promotion, check, run }) =>
       !(isProven && run?.mode !== 'switchover') &&
@@ -41,7 +41,10 @@ interface Count {
   readonly acknowledged: number;
 }
 
-/** What clients counted: first those with the recommended settings, then those with the defaults of their library. */
+/**
+ * Totals the clients' counts, first for clients with the recommended settings and then for those with their library's
+ * defaults.
+ */
 export const countedIn = ({ counted: clients = [] }: Loss): readonly Count[] =>
   (['recommended', 'default'] as const).flatMap((settings) => {
     const own = clients.filter(({ isSetUp }) => isSetUp === (settings === 'recommended'));
@@ -49,17 +52,17 @@ export const countedIn = ({ counted: clients = [] }: Loss): readonly Count[] =>
     return own.length === 0 ? [] : { settings, lost: sum('lost'), acknowledged: sum('acknowledged') };
   });
 
-/** The loss as the run estimated it. */
+/** Describes the loss as estimated by the run. */
 const boundLine = ({ verdict, boundMs, recoveryPoint, from = 'the old primary' }: Loss): string => {
-  if (verdict === 'nothing-moved') return 'The primary did not move, so this run lost no writes.';
+  if (verdict === 'nothing-moved') return 'The primary did not move, so this run did not lose any writes.';
   if (verdict === 'since-backup') return backupLine(recoveryPoint);
-  if (verdict === 'none') return 'No acknowledged write was lost.';
+  if (verdict === 'none') return 'No acknowledged writes were lost.';
   if (boundMs !== undefined) return `About the last ${lengthOf(boundMs)} of writes to ${from} may be lost.`;
   const which = recoveryPoint === undefined ? '' : ` to ${from} since ${timeOf(recoveryPoint)}`;
-  return `Acknowledged writes${which} may be lost. It is not known how many.`;
+  return `Acknowledged writes${which} may be lost. The number is unknown.`;
 };
 
-/** The loss as clients counted it, or else as the run estimated it. */
+/** Describes the loss as counted by clients, or otherwise as estimated by the run. */
 export const lossLine = (loss: Loss): string => {
   const counts = countedIn(loss);
   if (counts.length === 0 || loss.verdict === 'nothing-moved') return boundLine(loss);
@@ -67,9 +70,9 @@ export const lossLine = (loss: Loss): string => {
 };
 
 const lostOf = (count: number): string =>
-  count === 0 ? 'no acknowledged write' : counted(count, 'acknowledged write');
+  count === 0 ? 'no acknowledged writes' : counted(count, 'acknowledged write');
 
-/** All that is known about the loss, one fact a line. */
+/** Lists everything that is known about the loss, one fact per line. */
 export const lossDetails = (loss: Loss): readonly string[] => {
   const { verdict, recoveryPoint, from = 'the old primary', counted: clients = [] } = loss;
   return [
@@ -82,9 +85,9 @@ export const lossDetails = (loss: Loss): readonly string[] => {
       : boundLine(loss),
     ...(recoveryPoint === undefined || verdict === 'since-backup'
       ? []
-      : [`All writes before ${timeOf(recoveryPoint)} are safe, by the clock of ${from}.`]),
+      : [`All writes before ${timeOf(recoveryPoint)} are safe (based on the clock in ${from}).`]),
     ...(verdict === 'possible' && clients.length === 0
-      ? [`If clients went on writing to ${from}, those writes are lost too. The run cannot see them.`]
+      ? [`If clients continued to write to ${from}, those writes are also lost. The run cannot detect them.`]
       : []),
   ];
 };

@@ -12,36 +12,41 @@ interface Start {
   readonly reason?: string | undefined;
 }
 
-/** A run's own words quote people, as in `declined: bob: YOUR REASON`. */
+/** Removes unfilled placeholders from a run's text that quotes an operator, as in `declined: bob: YOUR REASON`. */
 export const withoutUnfilled = (text: string): string => text.replace(/: YOUR (NAME|REASON)\b/g, '');
 
 const nameOf = ({ by, note }: Pick<Request, 'by' | 'note'>): string =>
-  filledIn(by) ?? (filledIn(note) ? `An approver (“${note}”)` : 'Somebody who gave no name');
+  filledIn(by) ?? (filledIn(note) ? `An approver (“${note}”)` : 'An unnamed operator');
 
-/** People give their names themselves. */
+/** Names are self-reported. */
 const person = (did: string, { by, reason, note }: Pick<Request, 'by' | 'reason' | 'note'>): Person => ({
   who: nameOf({ by, note }),
   did: `${did}${filledIn(by) ? ' (name not verified)' : ''}${filledIn(reason) ? `: ${reason}` : ''}`,
 });
 
-/** Who answered the requests of an outage, who started its run, and who turned the switch, in the order of time. */
+/**
+ * Lists in chronological order who responded to an outage's approval requests, who started the run, and who changed the
+ * automation switch.
+ */
 export const peopleIn = ({ run, outcome, record }: Known, requests: readonly Request[]): Report['people'] => {
   const { earlier = [], later = [] } = aroundStart(record, requests);
   return [
     ...earlier.map(answerer),
     ...(run ? [starter(run, 'run')] : []),
     ...later.map(answerer),
-    ...(outcome?.switchNote === undefined ? [] : [{ who: 'The switch:', did: withoutUnfilled(outcome.switchNote) }]),
+    ...(outcome?.switchNote === undefined
+      ? []
+      : [{ who: 'Automation switch:', did: withoutUnfilled(outcome.switchNote) }]),
   ];
 };
 
 const answerer = (request: Request): Person => {
   const { answer, what, region, from, to } = request;
-  const which = `the request for approval that ${region} sent at ${timeOf(isoOf(from))}`;
+  const which = `the approval request that ${region} sent at ${timeOf(isoOf(from))}`;
   if (answer === 'none')
     return {
       who: 'Nobody',
-      did: to === undefined ? `has yet answered ${which}` : `answered ${which} within ${lengthOf(to - from)}`,
+      did: to === undefined ? `has responded yet to ${which}` : `responded to ${which} within ${lengthOf(to - from)}`,
     };
   return person(
     answer === 'declined' ? `declined ${which}` : `approved the ${what === 'failover' ? 'promotion' : what}`,
@@ -55,19 +60,21 @@ const machines: ReadonlyMap<string | undefined, string> = new Map([
   ...automaticRequesters.map((name) => [name, 'The automation'] as const),
 ]);
 
-/** Who started `what`. The reason of an automatic start is left out: the evidence tells it better. */
+/**
+ * Identifies who started `what`. The reason is omitted for an automatic start, because the evidence explains it better.
+ */
 export const starter = ({ requestedBy: by, reason }: Start, what: string): Person => {
   const [who, did] = [machines.get(by), by === gameDayRequester ? 'started its moves' : `started the ${what}`];
   return who === undefined ? person(did, { by, reason }) : { who, did };
 };
 
-/** The same for the top of the report. */
+/** The sentence at the top of the report that says who started `what`. */
 export const starterLine = ({ requestedBy: by, reason }: Start, what: string): string => {
   const why = filledIn(reason) && !machines.has(by) ? `, with the reason “${reason}”` : '';
   return `${machines.get(by) ?? nameOf({ by })} started the ${what}${why}.`;
 };
 
-/** Who decided, and who did not, in the order of time. */
+/** Describes the decisions and the unanswered requests in chronological order. */
 export const deciderLines = (known: Known, requests: readonly Request[]): readonly string[] => {
   const { run, record, outcome } = known;
   if (run && run.trigger !== 'automatic') {
@@ -77,10 +84,7 @@ export const deciderLines = (known: Known, requests: readonly Request[]): readon
   }
   const hasAsked = known.approval !== undefined;
   const isAlone = run && calledAtOf(known) !== undefined && !hasAsked;
-  return [
-    ...answerLines(requests),
-    ...(isAlone ? ['The automation decided on the failover, as its policy allows.'] : []),
-  ];
+  return [...answerLines(requests), ...(isAlone ? ['The failover was automatic, as the policy allows.'] : [])];
 };
 
 const aroundStart = (
@@ -89,22 +93,22 @@ const aroundStart = (
 ): Partial<Record<'earlier' | 'later', Request[]>> =>
   Object.groupBy(requests, ({ from }) => (from < startedAt ? 'earlier' : 'later'));
 
-/** An unanswered request is repeated, so all of those share one sentence. */
+/** An unanswered request is repeated, so all unanswered requests share one sentence. */
 export const answerLines = (requests: readonly Request[]): readonly string[] => {
   const unanswered = requests.filter(({ answer }) => answer === 'none');
   return requests.flatMap((request) => {
     if (request.answer !== 'none' || unanswered.length === 1) return answerLine(request);
     const first = timeOf(isoOf(request.from));
     return request === unanswered[0]
-      ? `${unanswered.length} requests for approval went unanswered. The first was sent at ${first}.`
+      ? `${unanswered.length} approval requests went unanswered. The first was sent at ${first}.`
       : [];
   });
 };
 
-/** What became of a request, in one sentence. */
+/** Describes the outcome of an approval request in one sentence. */
 export const answerLine = ({ answer, by, note, what, region, from, to }: Request): string => {
   const took = to === undefined || to === from ? undefined : lengthOf(to - from);
-  if (answer === 'none') return `A request for approval ${took ? `went unanswered for ${took}` : 'has no answer yet'}.`;
+  if (answer === 'none') return `An approval request ${took ? `went unanswered for ${took}` : 'is still pending'}.`;
   const change = `the ${what} ${what === 'failover' ? 'to' : 'of'} ${region}`;
   return `${nameOf({ by, note })} ${answer} ${change}${took ? `, ${took} after the request` : ''}.`;
 };

@@ -7,7 +7,7 @@ import type { RunRecord, Step } from '../source.ts';
 import { gameDayOf, knownOf } from './known.ts';
 import { restoreOf } from './restore.ts';
 
-/** What a run does in a state, and what is said instead if that did not succeed. */
+/** The description of a phase when it succeeds and when it fails. */
 interface Phase {
   readonly does: string;
   readonly fails: string;
@@ -17,24 +17,27 @@ interface Phase {
 const work = (does: string, fails: string): Phase => ({ does, fails, kind: 'work' });
 
 const assessing = work('assesses the evidence', 'does not finish its assessment');
-const asking: Phase = { does: 'waits for approval', fails: 'gets no approval', kind: 'people' };
+const asking: Phase = { does: 'waits for approval', fails: 'does not receive approval', kind: 'people' };
 const calling = work('checks again, then calls ElastiCache', 'does not complete its call to ElastiCache');
 const stopping = work('checks again', 'stops before it calls ElastiCache');
-const promoting = work('waits until the new primary takes writes', 'does not see a new primary take writes');
-const confirming = work('waits until ElastiCache shows the new roles', 'does not see ElastiCache show the new roles');
+const promoting = work(
+  'waits for the new primary to accept writes',
+  'cannot confirm that a new primary accepts writes',
+);
+const confirming = work('waits for ElastiCache to report the new roles', 'cannot confirm the new roles in ElastiCache');
 const closing = work('records its result', 'does not record its result');
-const paging: Phase = { does: 'pages people for help', fails: 'cannot page people', kind: 'people' };
-const loading = work('waits until the cluster has loaded the backup', 'does not get a cluster with the backup');
-const creating = work('waits until the cluster is available', 'does not get a cluster');
+const paging: Phase = { does: 'pages the on-call engineer', fails: 'cannot page the on-call engineer', kind: 'people' };
+const loading = work('waits for the cluster to load the backup', 'cannot restore the backup to a cluster');
+const creating = work('waits until the cluster is available', 'cannot create a cluster');
 const warming = work('warms up the cache', 'does not finish the warm-up');
-const trying = work('tests the alarm', 'does not see its test alarm arrive');
-const pausing = work('pauses writes until a failover moves the primary', 'does not see a lossless failover');
-const away = work('moves the primary away', 'does not finish the move away');
-const rolling = work('waits for the ECS services', 'does not see the ECS services follow');
-const soaking = work('watches the primary while it is away', 'stops watching the primary early');
-const home = work('moves the primary home', 'does not finish the move home');
+const trying = work('tests the alarm', 'does not receive its test alarm');
+const pausing = work('pauses writes until a failover moves the primary', 'cannot confirm a lossless failover');
+const away = work('moves the primary to the other Region', 'does not finish moving the primary');
+const rolling = work('waits for the ECS services', 'cannot confirm that the ECS services picked up the new endpoint');
+const soaking = work('monitors the primary in the other Region', 'stops monitoring the primary early');
+const home = work('fails back to the home Region', 'does not finish the failback');
 
-/** The states of the workflows, in words for people. Choice states are left out, because they take no time. */
+/** The phase for each workflow state. Choice states are omitted because they take no time. */
 export const phases: Readonly<Record<string, Phase>> = {
   OpenIncident: assessing,
   AssessHealth: assessing,
@@ -42,21 +45,21 @@ export const phases: Readonly<Record<string, Phase>> = {
   RequestApproval: asking,
   RequestSeparation: { ...asking, does: 'waits for approval of a separation' },
   PromoteRegion: calling,
-  SwitchOver: work('pauses writes until all have arrived, then calls ElastiCache', calling.fails),
-  SeparateRegion: work('asks ElastiCache to separate this Region', calling.fails),
+  SwitchOver: work('pauses writes until all have been replicated, then calls ElastiCache', calling.fails),
+  SeparateRegion: work('calls ElastiCache to separate this Region', calling.fails),
   CheckPromotion: promoting,
   WaitForPromotion: promoting,
-  WarmFunctions: work('prepares its functions', 'does not prepare all its functions'),
+  WarmFunctions: work('warms up its functions', 'does not warm up all of its functions'),
   PublishParameters: work('publishes the parameter', 'does not finish publishing the parameter'),
-  UpdateDns: work('changes the DNS record', 'cannot change the DNS record'),
+  UpdateDns: work('updates the DNS record', 'cannot update the DNS record'),
   CheckRoles: confirming,
   WaitForRoles: confirming,
-  NudgeRegions: work('lets the other Region copy the parameter', 'does not reach the other Region'),
+  NudgeRegions: work('notifies the other Region to copy the parameter', 'cannot reach the other Region'),
   VerifyCutover: work('verifies the endpoint with test writes', 'cannot verify the endpoint'),
   CloseIncident: closing,
   AskForHelp: paging,
   OpenRestore: work('plans the restore', 'cannot plan the restore'),
-  CreateCluster: work('asks ElastiCache for a cluster', calling.fails),
+  CreateCluster: work('calls ElastiCache to create a cluster', calling.fails),
   CheckCluster: loading,
   WaitForCluster: loading,
   WaitLongerForCluster: loading,
@@ -65,7 +68,7 @@ export const phases: Readonly<Record<string, Phase>> = {
   PublishCache: work('publishes the parameter', 'does not move clients to the cluster'),
   CloseRestore: closing,
   Untold: paging,
-  OpenGameDay: work('checks whether it may begin', 'cannot check whether it may begin'),
+  OpenGameDay: work('checks whether it can start', 'cannot check whether it can start'),
   TryAlarmPath: trying,
   WaitForAlarm: trying,
   HoldOutage: pausing,
@@ -84,11 +87,11 @@ export const phases: Readonly<Record<string, Phase>> = {
 interface Row {
   readonly phase: Phase;
   readonly from: number;
-  /** The last state of the phase. It says how the phase ended. */
+  /** The last state of the phase, which determines how the phase ended. */
   readonly last: Step;
 }
 
-/** The phases of a run. Consecutive states of the same phase are one entry. A phase that did nothing is left out. */
+/** Lists a run's phases. Consecutive states of the same phase are merged, and phases that did nothing are omitted. */
 export const phasesOf = (record: RunRecord, name: string): readonly TimelineEvent[] => {
   const replaced = replacementsIn(record);
   const rows: Row[] = [];
@@ -100,7 +103,7 @@ export const phasesOf = (record: RunRecord, name: string): readonly TimelineEven
   }
   const unmet = unmetIn(record);
   return rows.map(({ phase, from, last }) => {
-    // A run that was stopped has no event for the end of its last state.
+    // A run that was stopped has no exit event for its last state.
     const to = last.to ?? record.endedAt;
     const failure = failureOf(last, record) ?? unmet.get(phase);
     return {
@@ -117,13 +120,13 @@ const failureOf = ({ name, to, error }: Step, { endedAt, failure }: RunRecord): 
   if (to === undefined && endedAt !== undefined)
     return failure ? whyFailed({ Error: failure.error, Cause: failure.cause }) : 'the run ended during this step';
   if (!error) return undefined;
-  if (name.startsWith('Request') && error.Error === 'States.Timeout') return 'nobody answered in time';
-  if (error.Error === 'ApprovalDeclined') return 'people declined the request';
-  if (parseCause(error).code === 'FlagRaised') return 'it raises the flag of dns.takeover instead';
+  if (name.startsWith('Request') && error.Error === 'States.Timeout') return 'nobody responded in time';
+  if (error.Error === 'ApprovalDeclined') return 'the request was declined';
+  if (parseCause(error).code === 'FlagRaised') return 'it raised the takeover flag instead';
   return whyFailed(error);
 };
 
-/** The states that did less in this run than they usually do. Undefined: a state did nothing. */
+/** Overrides for states that did less than usual in this run. Undefined means that the state did nothing. */
 const replacementsIn = (record: RunRecord): Readonly<Record<string, Phase | undefined>> => {
   const { run, promotion, publication, outcome } = knownOf(record);
   const dns = publication && 'outcome' in publication[1] ? publication[1].outcome : undefined;
@@ -140,13 +143,13 @@ const replacementsIn = (record: RunRecord): Readonly<Record<string, Phase | unde
       CheckPromotion: undefined,
     }),
     ...(dns === 'not-configured' && { UpdateDns: undefined }),
-    ...(dns === 'already-so' && { UpdateDns: work('finds the DNS record correct', '') }),
+    ...(dns === 'already-so' && { UpdateDns: work('finds that the DNS record is already correct', '') }),
     ...(state?.restore.warmUp === undefined && { WarmUp: undefined }),
     ...(isEmpty && { CheckCluster: creating, WaitForCluster: creating, WaitLongerForCluster: creating }),
   };
 };
 
-/** The phases that ended without an error, but did not reach their goal, with the reason. */
+/** Finds the phases that ended without an error but did not reach their goal, with the reason. */
 const unmetIn = (record: RunRecord): ReadonlyMap<Phase | undefined, string | undefined> => {
   const { check, separation, branches } = knownOf(record);
   const roles = branches?.[2];
@@ -156,7 +159,7 @@ const unmetIn = (record: RunRecord): ReadonlyMap<Phase | undefined, string | und
   return new Map([
     [promoting, check?.lastResort && !separation ? check.detail : undefined],
     [confirming, roles?.isAhead && roles.rolesShownAt === undefined ? 'it stopped waiting for them' : undefined],
-    [trying, alarm?.isOver && alarm.passedMs === undefined ? 'no answer came in time' : undefined],
+    [trying, alarm?.isOver && alarm.passedMs === undefined ? 'the alarm did not arrive in time' : undefined],
     [away, unmoved(movedAway)],
     [pausing, unmoved(movedAway)],
     [soaking, soak?.alarm],

@@ -3,7 +3,7 @@ import { isoOf } from '../format.ts';
 import type { Metric, Observed, RunRecord, Source } from '../source.ts';
 import { type Known, knownOf } from './known.ts';
 
-/** The plots for which there is data. */
+/** Builds the plots for which there is data. */
 export const plotsOf = (source: Source): readonly Plot[] => {
   const { observed, metrics } = source;
   return [
@@ -13,7 +13,7 @@ export const plotsOf = (source: Source): readonly Plot[] => {
   ];
 };
 
-/** AWS does not document whether a secondary cluster has a node with `IsMaster` 1. */
+/** AWS does not document whether a secondary cluster has a node whose `IsMaster` is 1. */
 const executedWrites = ({ workflow }: RunRecord): Omit<Plot, 'series'> => ({
   title: 'Write commands',
   about: `On the primary nodes, from CloudWatch.${workflow === 'restore' ? '' : ' A secondary may also count the writes that it replicates.'}`,
@@ -23,7 +23,7 @@ const executedWrites = ({ workflow }: RunRecord): Omit<Plot, 'series'> => ({
 
 const lag: Omit<Plot, 'series'> = {
   title: 'Replication lag',
-  about: 'How far the secondary is behind the primary. From CloudWatch.',
+  about: 'How far the secondary is behind the primary, from CloudWatch.',
   unit: 'seconds',
   shape: 'line',
 };
@@ -40,7 +40,7 @@ const plotOf = (metrics: readonly Metric[], name: string, plot: Omit<Plot, 'seri
 
 const second = 1000;
 
-/** The writes of the drill's clients that were acknowledged in each second, by Region. */
+/** Plots the acknowledged writes of the drill's clients per second, by Region. */
 const writesSeen = ({ clients }: Observed): readonly Plot[] => {
   const writes = clients.flatMap((client) => client.writes);
   if (writes.length === 0) return [];
@@ -54,11 +54,11 @@ const writesSeen = ({ clients }: Observed): readonly Plot[] => {
     });
     return { name, points };
   });
-  const about = 'What each Region acknowledged to the clients with recommended settings.';
+  const about = 'Writes acknowledged per Region, for clients that use the recommended settings.';
   return [{ title: 'Accepted writes', about, unit: 'writes per second', shape: 'steps', series }];
 };
 
-/** The age of the newest heartbeat that arrived. It grows by a second each second, until the last check. */
+/** Plots the age of the latest replicated heartbeat. It grows by one second per second until the last check. */
 const heartbeatAge = (observed: Observed | undefined, { assessment, record }: Known): readonly Plot[] => {
   const { dataArriving, target, readAt = 0 } = assessment?.evidence ?? {};
   const writtenAt = dataArriving?.verdict === 'stopped' ? target?.recoveryPoint : undefined;
@@ -71,6 +71,6 @@ const heartbeatAge = (observed: Observed | undefined, { assessment, record }: Kn
           { at: isoOf(readAt), value: (readAt - writtenAt) / second },
         ];
   if (points.length < 2) return [];
-  const about = `The age of the newest data that had arrived in ${record.region}. It grows while replication is stopped.`;
+  const about = `The age of the latest data replicated to ${record.region}. It grows while replication is stopped.`;
   return [{ title: 'Heartbeat age', about, unit: 'seconds', shape: 'line', series: [{ name: record.region, points }] }];
 };

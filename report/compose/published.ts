@@ -12,10 +12,10 @@ import { hasRecordFollowed } from './dns.ts';
 import { type Known, knownOf, ownRuns } from './known.ts';
 import { restoreOf } from './restore.ts';
 
-/** What each Region had published before the run, and what the run published. */
+/** Lists the endpoint that each Region had published before the run, and the one that the run published. */
 export const publicationsIn = (source: Source): readonly Publication[] =>
   Object.entries(source.published).flatMap(([region, versions]) => {
-    // Nothing is known about a Region that did not answer. The report lists it as unread.
+    // Nothing is known about a Region that did not respond. The report lists it as unread.
     if (versions.length === 0) return [];
     const before = versions.findLast(({ at }) => at < source.run.startedAt);
     const after = madeBy(source, versions).at(-1);
@@ -28,7 +28,7 @@ export const publicationsIn = (source: Source): readonly Publication[] =>
     };
   });
 
-/** The changes of the parameters that the run caused. */
+/** Builds timeline events for the parameter changes that the run caused. */
 export const publishingIn = (source: Source): readonly TimelineEvent[] =>
   Object.entries(source.published).flatMap(([region, versions]) =>
     madeBy(source, versions).map((version) => ({
@@ -38,14 +38,14 @@ export const publishingIn = (source: Source): readonly TimelineEvent[] =>
     })),
   );
 
-/** The first version of each epoch that the runs published. It may be another Region's copy. */
+/** Finds the first version of each epoch that the runs published. It may be another Region's copy. */
 const madeBy = (source: Source, versions: readonly PublishedVersion[]): readonly PublishedVersion[] => {
   const epochs = ownRuns(source).flatMap((run) => epochOf(knownOf(run)) ?? []);
   const since = versions.filter(({ at }) => at >= source.run.startedAt);
   return epochs.flatMap((epoch) => since.find((version) => sameEpoch(parameterIn(version)?.epoch, epoch)) ?? []);
 };
 
-/** The epoch that a run published, in a form that can be compared. */
+/** Returns the epoch that a run published, in a comparable form. */
 const epochOf = ({ outcome, publication, record }: Known): Epoch | undefined => {
   if (outcome?.outcome === 'held' || outcome?.outcome === 'planned') return undefined;
   const [parameters] = publication ?? [];
@@ -62,7 +62,7 @@ const endpointIn = (version: PublishedVersion): Endpoint => {
   return { endpoint: `${configuration ?? primary}:${port}`, about: `${primaryRegion}, epoch ${epoch.counter}` };
 };
 
-/** The change of the DNS record, as the run reported it. No API shows its time afterwards. */
+/** Returns the DNS record change as reported by the run. No API exposes its time afterwards. */
 export const recordChangeOf = (known: Known, dnsTarget: string | undefined): Publication | undefined => {
   const [parameters, dns] = known.publication ?? [];
   if (!dns || ('outcome' in dns && dns.outcome === 'not-configured')) return undefined;
@@ -80,7 +80,7 @@ export const recordChangeOf = (known: Known, dnsTarget: string | undefined): Pub
   };
 };
 
-/** The flag of `dns.takeover`, if the run raised it in place of the record's change. */
+/** Returns the takeover flag, if the run raised it instead of updating the DNS record. */
 export const flagOf = ({ publication, record }: Known): Publication | undefined => {
   const [parameters, dns] = publication ?? [];
   if (!dns || !('failed' in dns) || parseCause(dns.failed).code !== 'FlagRaised') return undefined;
@@ -90,6 +90,9 @@ export const flagOf = ({ publication, record }: Known): Publication | undefined 
     what: 'Name of dns.takeover',
     where: 'Route 53, by a flag in S3',
     ...(at !== undefined && { at: isoOf(at) }),
-    after: { endpoint: published?.configuration ?? published?.primary ?? 'the refuge', about: 'the flag was raised' },
+    after: {
+      endpoint: published?.configuration ?? published?.primary ?? 'the takeover Region',
+      about: 'the flag was raised',
+    },
   };
 };

@@ -18,7 +18,7 @@ import { timelineOf } from './timeline-events.ts';
 import { verdictOf } from './verdict.ts';
 import { longestMeasured, longestOf, timeWithoutWrites, waitsOf } from './waits.ts';
 
-/** Composes the report from what was read. Pure. */
+/** Composes the report from the source data. Pure. */
 export const composed = (source: Source): Report => {
   const { run, others, observed, readAt, dnsTarget } = source;
   const [main, ...rest] = [run, ...others].map(knownOf);
@@ -63,7 +63,7 @@ export const composed = (source: Source): Report => {
   return withServices(run.workflow === 'restore' ? withOutage(report, source) : report, source);
 };
 
-/** A drill that failed says so at the top, even if its run succeeded. */
+/** A failed drill is flagged at the top of the report, even if its run succeeded. */
 const withChecks = (report: Report): Report => {
   const { verdict, checks } = report;
   const failed = checks.filter(({ passed }) => !passed).length;
@@ -88,7 +88,9 @@ const originOf = (main: Known, { observed }: Pick<Source, 'observed'>): Origin =
   return { at: main.record.startedAt, what: 'the start of the run' };
 };
 
-/** The people of all runs, without repetitions: a game day starts several runs, with the same entries. */
+/**
+ * Lists the participants of all runs without duplicates, because a game day starts several runs with the same entries.
+ */
 const peopleOf = (runs: readonly Known[], requests: readonly Request[]): Report['people'] => {
   const lines = runs
     .flatMap((each) => peopleIn(each, requests))
@@ -97,11 +99,11 @@ const peopleOf = (runs: readonly Known[], requests: readonly Request[]): Report[
 };
 
 const simulatedIn = ({ endpoint, observed }: Source): readonly string[] => [
-  ...(endpoint === undefined ? [] : [`All of AWS: this report was read from the sandbox at ${endpoint}.`]),
+  ...(endpoint === undefined ? [] : [`All AWS services: this report was read from the sandbox at ${endpoint}.`]),
   ...(observed?.simulated ?? []),
 ];
 
-/** What the outputs of all workflows have in common. */
+/** The fields that the outputs of all workflows share. */
 const Result = z.object({ outcome: z.string().optional(), verdict: z.string().optional(), reason: z.string() });
 
 const lineOf = ({ record }: Known): RunLine => {
@@ -117,7 +119,7 @@ const lineOf = ({ record }: Known): RunLine => {
   };
 };
 
-/** The key figures of the report. */
+/** Builds the report's key figures. */
 const figuresOf = (
   runs: readonly Known[],
   { loss, waits, origin }: { loss: Loss; waits: readonly Wait[]; origin: Origin },
@@ -142,7 +144,8 @@ const lossFigure = (loss: Loss): Figure => {
     note: `of ${numberOf(acknowledged)}, with ${settings} client settings`,
   }));
   if (first) return { name, ...first, ...(besides && { besides }) };
-  if (loss.verdict === 'none') return { name, value: 'none', note: 'proven: all had arrived before the move' };
+  if (loss.verdict === 'none')
+    return { name, value: 'none', note: 'verified: all writes were replicated before the move' };
   return loss.boundMs === undefined
     ? { name, value: 'not known' }
     : { name, value: `about ${lengthOf(loss.boundMs)}`, note: 'of writes may be lost' };

@@ -3,24 +3,24 @@ import type { Region } from '../../functions/contract/region.ts';
 import type { RunRecord, Step } from '../source.ts';
 import { calledAtOf, type Known } from './known.ts';
 
-/** A request for approval, and what became of it. Times are milliseconds since the Unix epoch. */
+/** An approval request and its outcome. Times are milliseconds since the Unix epoch. */
 export interface Request {
   readonly region: Region;
-  /** The run that asked. */
+  /** The run that requested approval. */
   readonly run: RunRecord;
   readonly what: 'failover' | 'separation';
   readonly from: number;
-  /** Absent while it is open. */
+  /** Absent while the request is pending. */
   readonly to: number | undefined;
   readonly answer: 'approved' | 'declined' | 'none';
-  /** As the person gave them. */
+  /** The name and reason as the approver entered them. */
   readonly by?: string | undefined;
   readonly reason?: string | undefined;
-  /** One of the two: gdf may send only a name with a decline, and the AWS CLI only a reason. */
+  /** Either a name or a reason. When declining, gdf may send only a name, and the AWS CLI only a reason. */
   readonly note?: string | undefined;
 }
 
-/** The requests of a run, oldest first. */
+/** Lists a run's approval requests, oldest first. */
 export const requestsOf = (known: Known): readonly Request[] => {
   const { record, approval, separationApproval } = known;
   const last = (name: string): Step | undefined => record.steps.findLast((step) => step.name === name);
@@ -29,20 +29,20 @@ export const requestsOf = (known: Known): readonly Request[] => {
     { what: 'separation', step: last('RequestSeparation') ?? notedSeparation(known), sent: separationApproval },
   ] as const;
   return asked.flatMap(({ what, step, sent }) => {
-    // Any other error is that of the function that should have asked.
+    // Any other error comes from the function that should have sent the request.
     if (!step || (step.error && !['States.Timeout', 'ApprovalDeclined'].includes(step.error.Error))) return [];
     const { region, endedAt } = record;
     return { region, run: record, what, from: step.from, to: step.to ?? endedAt, ...answerIn(step, sent) };
   });
 };
 
-/** A note in the journal has no steps. People were asked after the assessment, and answered before the last check. */
+/** A journal record has no steps. Approval was requested after the assessment and given before the last check. */
 const notedStep = ({ approval, assessment, promotion }: Known): Step | undefined =>
   approval && assessment && promotion
     ? { name: 'RequestApproval', from: Date.parse(assessment.assessedAt), to: Date.parse(promotion.calledAt) }
     : undefined;
 
-/** A note has only the time at which an approved separation was called. */
+/** A journal record has only the time at which an approved separation was requested from ElastiCache. */
 const notedSeparation = ({ separation }: Known): Step | undefined =>
   separation && {
     name: 'RequestSeparation',
@@ -59,7 +59,10 @@ const answerIn = ({ error }: Step, sent: unknown): Pick<Request, 'answer' | 'by'
   return sent === undefined ? { answer: 'none' } : { answer: 'approved', by, reason };
 };
 
-/** All requests of an outage, oldest first. That of another run counts only until `main` has made it needless. */
+/**
+ * Lists all approval requests of an outage, oldest first. Another run's request counts only until `main` made it
+ * obsolete.
+ */
 export const requestsAround = (main: Known, others: readonly Known[]): readonly Request[] => {
   const calledAt = calledAtOf(main);
   const { startedAt } = main.record;

@@ -9,13 +9,13 @@ import { restoreOf } from './restore.ts';
 import { restartedAtOf } from './services.ts';
 import { timeWithoutWrites, whoWaited } from './waits.ts';
 
-/** The first failed health check before a restore. Undefined if the Region of the run had recorded none. */
+/** The time of the first failed health check before a restore. Undefined if the run's Region had not recorded one. */
 export const downSinceOf = (run: RunRecord): number | undefined => {
   const since = restoreOf(run).state?.restore.downSince;
   return since === undefined ? undefined : Date.parse(since);
 };
 
-/** The report of a restore with the time in which clients could not write, as far as it is known. Pure. */
+/** Adds the period in which clients could not write to a restore report, as far as it is known. Pure. */
 export const withOutage = (report: Report, source: Source): Report => {
   const { sentences = [], figures = [], happenings = [], ...parts } = partsOf(source);
   return {
@@ -47,7 +47,7 @@ const partsOf = (source: Source): Parts => {
     from: since ?? source.run.startedAt,
     isStartKnown: since !== undefined,
     servedAt: servedAtOf(report, source),
-    // The DNS record is all that a restore can leave undone.
+    // The DNS update is the only step that a restore can leave incomplete.
     isDnsLate: report.degraded.length > 0,
     restartedAt: restartedAtOf(source, inUse.condition === 'unseen' ? inUse.region : undefined),
   };
@@ -58,20 +58,20 @@ const partsOf = (source: Source): Parts => {
     ],
     figures: [figureOf(outage)],
     happenings: waitsOf(outage).map((wait) => eventOf(wait, outage, source)),
-    // Programs take these for the whole outage.
+    // Programs interpret these as the whole outage, so they are omitted if its start is unknown.
     ...(outage.isStartKnown && { waits: waitsOf(outage), stages: stagesOf(outage, source.run) }),
   };
 };
 
-/** The checks run once a minute, and one that gets no answer takes up to another. */
+/** The checks run once a minute, and a check that gets no response can take another minute. */
 const beforeCheck =
-  'This counts from the first failed health check, and the outage may have begun up to two minutes earlier.';
+  'This is measured from the first failed health check. The outage may have begun up to two minutes earlier.';
 
 interface Outage {
-  /** If the start is not known, that of the run. */
+  /** The start of the outage, or the start of the run if that is unknown. */
   readonly from: number;
   readonly isStartKnown: boolean;
-  /** When the published endpoint accepted writes. */
+  /** The time at which the published endpoint accepted writes. */
   readonly servedAt: number;
   readonly isDnsLate: boolean;
   readonly restartedAt: ReturnType<typeof restartedAtOf>;
@@ -88,12 +88,12 @@ const servedAtOf = ({ endpoint, closedAt }: RestoreReport, { run, published }: S
   const endOf = (step: string): number | undefined => run.steps.findLast(({ name }) => name === step)?.to;
   const before = published[run.region]?.findLast(({ at }) => at < run.startedAt);
   const parameter = PublishedEndpoint.safeParse(parseJson(before?.value)).data;
-  // A cluster that gets the host of its predecessor has clients at once, also during the warm-up.
+  // A cluster that reuses its predecessor's host name gets clients immediately, even during the warm-up.
   const isSameHost = parameter !== undefined && targetOf(parameter) === endpoint;
   return (isSameHost ? endOf('CheckCluster') : undefined) ?? endOf('PublishCache') ?? Date.parse(closedAt);
 };
 
-/** The end of the outage for the ECS services, if it is known and later than for other clients. */
+/** The end of the outage for the ECS services, if it is known and is later than for other clients. */
 const laterEndOf = ({ servedAt, restartedAt }: Outage): number | undefined =>
   typeof restartedAt === 'number' && restartedAt > servedAt ? restartedAt : undefined;
 
@@ -104,8 +104,10 @@ const lengthLines = (outage: Outage): readonly string[] => {
   const services = end === undefined ? '' : `, and the ECS services ${until(end)}`;
   return [
     `Clients could not write ${until(servedAt)}${services}.`,
-    ...(isStartKnown ? [] : ['The start of the outage was not recorded, so this counts from the start of the run.']),
-    ...(isDnsLate ? ['Clients that use DNS waited longer.'] : []),
+    ...(isStartKnown
+      ? []
+      : ['The start of the outage was not recorded, so this is measured from the start of the run.']),
+    ...(isDnsLate ? ['DNS clients waited longer.'] : []),
   ];
 };
 
@@ -117,7 +119,7 @@ const figureOf = (outage: Outage): Figure => {
     const besides = { value: until(servedAt), note };
     return { name, value: until(end), note: 'until the ECS services had restarted', besides };
   }
-  const without = restartedAt === 'not known' ? ', without the restart of the ECS services' : '';
+  const without = restartedAt === 'not known' ? ', excluding the ECS service restarts' : '';
   return { name, value: until(servedAt), note: `${note}${without}` };
 };
 
@@ -131,14 +133,14 @@ const eventOf = ({ who, from, until }: Wait, { isStartKnown }: Outage, { observe
   return { at: from, until, what: `${who} cannot write`, kind: 'trouble', ...(!observed && { detail }) };
 };
 
-/** Each stage lasts until the next one begins, so they add up to the longest wait. */
+/** Each stage lasts until the next one begins, so the stages add up to the longest wait. */
 const stagesOf = (outage: Outage, run: RunRecord): Stage[] => {
   const { from, servedAt } = outage;
   const startOf = (step: string): number | undefined => run.steps.find(({ name }) => name === step)?.from;
   const hasWarmUp = restoreOf(run).state?.restore.warmUp !== undefined;
   const ofRun = [
     { what: 'Until the restore was started', kind: 'people', at: from },
-    // A note in the journal has no steps.
+    // A journal record has no steps.
     { what: run.steps.length > 0 ? 'Planning the restore' : 'Restoring the cache', kind: 'work', at: run.startedAt },
     { what: 'AWS creating the cluster', kind: 'change', at: startOf('CreateCluster') },
     { what: 'Warming up the cache', kind: 'work', at: hasWarmUp ? startOf('WarmUp') : undefined },

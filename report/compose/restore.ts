@@ -9,7 +9,7 @@ import type { RunRecord } from '../source.ts';
 import { starter } from './people.ts';
 import { unendedVerdict } from './unended.ts';
 
-/** What is known about a restore, which may not have ended. */
+/** Parses the state and report of a restore, which may still be running. */
 export const restoreOf = ({ state, output }: RunRecord) => ({
   state: knownParts(RestoreState, state),
   report: knownParts(RestoreReport, output),
@@ -18,8 +18,8 @@ export const restoreOf = ({ state, output }: RunRecord) => ({
 const headlines: Readonly<Record<RestoreReport['outcome'], (report: RestoreReport) => string>> = {
   restored: ({ cache, region, backup }) => `${cache} was restored in ${region}${backup ? '' : ' as an empty cache'}`,
   published: ({ cache, region }) => `Clients of ${cache} were moved to ${region}`,
-  held: ({ asked }) => (asked?.test ? 'The restore test did not run' : 'The restore held: clients were not moved'),
-  planned: () => 'A dry run of a restore: nothing was changed',
+  held: ({ asked }) => (asked?.test ? 'The restore test did not run' : 'The restore was held: clients were not moved'),
+  planned: () => 'Restore dry run: nothing was changed',
   failed: ({ asked }) => `The restore${asked?.test ? ' test' : ''} failed`,
   passed: ({ cache, region, measured }) =>
     `The restore test of ${cache} in ${region} passed${measured?.isDataProven ? '' : ': data not proven'}`,
@@ -37,7 +37,7 @@ const marks = {
 
 type Parts = Pick<Report, 'verdict' | 'figures' | 'loss' | 'people'>;
 
-/** The parts of a report that are different for a restore. */
+/** Builds the report sections that differ for a restore. */
 export const restoreParts = (record: RunRecord): Parts => {
   const { state, report } = restoreOf(record);
   const { requestedBy, reason, test } = state?.restore ?? {};
@@ -57,9 +57,9 @@ export const restoreParts = (record: RunRecord): Parts => {
           ? [sentenceOf(state?.error ? whyFailed(state.error) : report.reason)]
           : []),
         ...(report.measured ? [whatWasTested(report)] : []),
-        // The first notes say how old the data is, and what that means.
+        // The first notes state the age of the data and its consequences.
         ...report.notes.map(sentenceOf),
-        ...report.degraded.map((text) => sentenceOf(`Still open when the run ended: ${text}`)),
+        ...report.degraded.map((text) => sentenceOf(`Unresolved when the run ended: ${text}`)),
       ],
     },
     figures: isDone || report.measured ? figuresOf(report) : [],
@@ -71,7 +71,7 @@ export const restoreParts = (record: RunRecord): Parts => {
 };
 
 const whatWasTested = ({ replicationGroupId: id, nodeType }: RestoreReport): string =>
-  `The test used the workflow and the permissions of a real restore. It created the cluster ${id}${nodeType ? ` (${nodeType})` : ''}, counted its keys, and wrote to every shard. Clients were not moved.`;
+  `The test used the same workflow and permissions as a real restore. It created the cluster ${id}${nodeType ? ` (${nodeType})` : ''}, counted its keys, and wrote to every shard. Clients were not moved.`;
 
 const figuresOf = (report: RestoreReport): Report['figures'] => {
   const { measured, keys } = report;
@@ -85,7 +85,7 @@ const measuredFigures = ({ rtoSeconds, rpoSeconds }: Measured): Report['figures'
   {
     name: 'Recovery time (RTO)',
     value: lengthOf(rtoSeconds * 1000),
-    note: 'until the first write, without warm-up and DNS',
+    note: 'until the first write, excluding warm-up and DNS',
   },
   {
     name: 'Recovery point (RPO)',
@@ -104,8 +104,8 @@ const timesOf = ({ dataFrom, openedAt, closedAt }: RestoreReport): Report['figur
   ];
 };
 
-/** The consequence of a restore. Only one without a backup has no time of its data. */
+/** Describes the data loss from a restore. `dataFrom` is undefined only if the restore did not load a backup. */
 export const backupLine = (dataFrom: Loss['recoveryPoint']): string =>
   dataFrom === undefined
     ? 'The cache started empty: no backup was loaded. It has none of the earlier keys.'
-    : `The cache has the data of ${dateTimeOf(dataFrom)}. Later writes are lost. Keys that were deleted later are back.`;
+    : `The cache contains data as of ${dateTimeOf(dataFrom)}. Later writes are lost, and keys that were deleted later have reappeared.`;

@@ -9,14 +9,14 @@ import type { Figure, Report, TimelineEvent } from '../contract.ts';
 import { lengthOf } from '../format.ts';
 import type { Source } from '../source.ts';
 
-/** The restarts of the ECS services that a run has caused. */
+/** The ECS service restarts that a run caused. */
 
 interface Followed extends PlacedState {
-  /** One for each move of the run, as far as the journal still has them. */
+  /** One restart per cutover in the run, if the journal still has it. */
   readonly restarts: readonly Restart[];
 }
 
-/** The report with one sentence for each service, its restarts in the timeline, and the longest of them. Pure. */
+/** Adds a sentence for each service, its restarts in the timeline, and the longest restart to the report. Pure. */
 export const withServices = (report: Report, source: Source): Report => {
   const all = hasMoved(report) ? followedIn(source) : [];
   if (all.length === 0) return report;
@@ -35,8 +35,8 @@ export const withServices = (report: Report, source: Source): Report => {
 };
 
 /**
- * When the last service had restarted. Undefined if the run restarted none. The services of a `lost` Region do not
- * count: they were down with it, and restart whenever it returns.
+ * The time at which the last service finished restarting. Undefined if the run did not restart any. Services in the
+ * `lost` Region are excluded, because they went down with it and restart whenever it recovers.
  */
 export const restartedAtOf = (source: Source, lost: string | undefined): number | 'not known' | undefined => {
   const all = followedIn(source).filter(({ region }) => region !== lost);
@@ -45,7 +45,7 @@ export const restartedAtOf = (source: Source, lost: string | undefined): number 
   return ends.length === 0 ? undefined : Math.max(...ends);
 };
 
-/** A restore that only leads clients to an existing cluster moves no data, but changes the host. */
+/** A restore that only points clients to an existing cluster does not move data, but it does change the endpoint. */
 const hasMoved = ({ loss, runs }: Report): boolean =>
   loss.verdict !== 'nothing-moved' || runs[0]?.outcome === 'published';
 
@@ -56,8 +56,8 @@ const followedIn = (source: Source): readonly Followed[] => {
     services.map((service): Followed => {
       const place = { ...service, region, restarts: [] };
       const window = windows.get(region);
-      if (!note) return { ...place, state: 'unknown', detail: 'no note of Restart was read there' };
-      if (!window) return { ...place, state: 'behind', detail: 'its Region has not published the new host' };
+      if (!note) return { ...place, state: 'unknown', detail: 'no Restart record could be read in that Region' };
+      if (!window) return { ...place, state: 'behind', detail: 'its Region has not published the new endpoint' };
       const { earlier = [], restart } = { ...note.services[serviceName(service)] };
       const restarts = [...earlier, ...(restart ? [restart] : [])].filter(
         ({ caches, changedAt }) =>
@@ -68,12 +68,15 @@ const followedIn = (source: Source): readonly Followed[] => {
       const last = restarts.at(-1);
       if (!last) return { ...place, state: 'unknown', detail: 'the journal has no restart for this run' };
       if (last === restart || last.state === 'follows') return { ...place, ...stateOfRestart(last), restarts };
-      return { ...place, state: 'unknown', detail: 'a host changed again before its rollout had ended', restarts };
+      return { ...place, state: 'unknown', detail: 'an endpoint changed again before its rollout finished', restarts };
     }),
   );
 };
 
-/** When a Region published the hosts of this run. A Region that was away copies them later, and then has one change. */
+/**
+ * The period in which a Region published this run's endpoints. A Region that was down copies them later, as a single
+ * change.
+ */
 const windowIn = ({ published, run, readAt }: Source, region: string): { from: number; to: number } | undefined => {
   const versions = (published[region] ?? []).flatMap(({ at, value }) => {
     const parameter = PublishedEndpoint.safeParse(parseJson(value)).data;
@@ -87,10 +90,10 @@ const windowIn = ({ published, run, readAt }: Source, region: string): { from: n
   return from === undefined ? undefined : { from, to };
 };
 
-/** A failover knows when the cache took writes again. Only a drill measures an application. */
+/** A failover knows only when the cache accepted writes again. Only a drill measures an application. */
 const withoutRestart = (figure: Figure, { observed, run }: Source): Figure =>
   figure.name.endsWith('(RTO)') && !observed && run.workflow !== 'restore'
-    ? { ...figure, note: [figure.note ?? [], 'without the restart of the ECS services'].flat().join(', ') }
+    ? { ...figure, note: [figure.note ?? [], 'excluding the ECS service restarts'].flat().join(', ') }
     : figure;
 
 const figureOf = (all: readonly Followed[], { kind }: Report): readonly Figure[] => {
@@ -100,7 +103,7 @@ const figureOf = (all: readonly Followed[], { kind }: Report): readonly Figure[]
     .flatMap(({ restarts }) => restarts)
     .filter(({ state }) => state === 'follows')
     .map(({ at, changedAt }) => Date.parse(at) - Date.parse(changedAt));
-  const note = `the longest, from the publication, checked once a minute${kind === 'restore' ? '' : '. It adds to their time without writes'}`;
+  const note = `the longest restart, measured from publishing and checked once a minute${kind === 'restore' ? '' : '. It adds to the write downtime of those services'}`;
   return times.length === 0 ? [] : [{ name, value: lengthOf(Math.max(...times)), note }];
 };
 

@@ -9,13 +9,15 @@ type Span = Omit<Stage, 'ms'> & { readonly from: number; readonly to: number };
 
 interface Context {
   readonly requests: readonly Request[];
-  /** The other runs of the outage. */
+  /** The other runs during the outage. */
   readonly others: readonly Known[];
-  /** What a game day or the clients of a drill measured. It replaces the estimate of the run. */
+  /** The downtime measured by a game day or by a drill's clients. It replaces the run's estimate. */
   readonly measured?: Wait | undefined;
 }
 
-/** Where the time without writes went. Each moment belongs to exactly one stage, so they add up to that time. */
+/**
+ * Breaks the write downtime into stages. Each moment belongs to exactly one stage, so the stages add up to the total.
+ */
 export const stagesOf = (known: Known, context: Context): readonly Stage[] => {
   const { measured } = context;
   const wait = measured?.until
@@ -33,7 +35,7 @@ export const stagesOf = (known: Known, context: Context): readonly Stage[] => {
   );
 };
 
-/** The same for all moves of a game day. */
+/** Breaks down the write downtime across all moves of a game day. */
 export const stagesOfGameDay = (day: RunRecord, moves: readonly Known[]): readonly Stage[] =>
   summed(
     moves.flatMap((move) => {
@@ -42,7 +44,7 @@ export const stagesOfGameDay = (day: RunRecord, moves: readonly Known[]): readon
     }),
   );
 
-/** One entry for each kind of stage, in the order of their first appearance. */
+/** Sums the stages by kind, in order of first appearance. */
 const summed = (stages: readonly Stage[]): readonly Stage[] => {
   const sums = new Map<string, Stage>();
   for (const stage of stages) sums.set(stage.what, { ...stage, ms: stage.ms + (sums.get(stage.what)?.ms ?? 0) });
@@ -51,10 +53,10 @@ const summed = (stages: readonly Stage[]): readonly Stage[] => {
 
 const ever = Number.POSITIVE_INFINITY;
 
-/** The checks, the alarm or `Reconcile` start a run within this time after the first failed check. */
+/** The health checks, the alarm or `Reconcile` start a run within this time after the first failed check. */
 const triggersWithinMs = 2 * minuteMs;
 
-/** Where spans overlap, the first one counts. Empty if the run has not recorded its call. */
+/** If spans overlap, the first one takes precedence. Empty if the run has not recorded its call. */
 const spansOf = (known: Known, { requests, others }: Context): readonly Span[] => {
   const { run, check, record } = known;
   const calledAt = calledAtOf(known);

@@ -9,7 +9,7 @@ import { publishingIn } from './published.ts';
 import type { Request } from './requests.ts';
 import type { Effects } from './verdict.ts';
 
-/** All events of the report, oldest first. Of other runs, only the requests for approval are among them. */
+/** Lists all events in the report, oldest first. For other runs, only the approval requests are included. */
 export const timelineOf = (source: Source, { waits, requests }: Effects): readonly TimelineEvent[] => {
   const runs = ownRuns(source);
   const { lastGoodAt } = outageOf(knownOf(source.run)) ?? {};
@@ -19,7 +19,7 @@ export const timelineOf = (source: Source, { waits, requests }: Effects): readon
     ...(source.observed?.happenings ?? []),
     ...alarmsIn(source),
     ...runs.flatMap((run) => [
-      // A game day has its own entry for each move, so only the failed steps of a move are listed.
+      // A game day has its own entry for each move, so only a move's failed steps are listed.
       ...phasesOf(run, nameOf(run)).filter(({ isFailed }) => run === source.run || isFailed),
       ...callIn(knownOf(run)),
     ]),
@@ -30,9 +30,9 @@ export const timelineOf = (source: Source, { waits, requests }: Effects): readon
       kind: 'trouble' as const,
       ...(by === 'run' &&
         Date.parse(at) === lastGoodAt && {
-          detail: 'Counted from the last good health check. It may have begun one check earlier.',
+          detail: 'Measured from the last good health check. It may have begun one check earlier.',
         }),
-      ...(until === undefined ? { detail: 'This did not end.' } : { until }),
+      ...(until === undefined ? { detail: 'Writes did not resume.' } : { until }),
     })),
     ...publishingIn(source),
   ].sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
@@ -42,14 +42,17 @@ const requestEvent = (request: Request): TimelineEvent => ({
   at: isoOf(request.from),
   ...(request.to !== undefined && { until: isoOf(request.to) }),
   what: `Another run in ${request.region} waits for approval`,
-  detail: request.answer === 'none' ? 'No answer came in that time.' : answerLine(request),
+  detail: request.answer === 'none' ? 'There was no response during that time.' : answerLine(request),
   kind: 'people',
 });
 
-/** CloudWatch needs some minutes of metrics, so the alarm of an outage may come after a quick failover has ended. */
+/** CloudWatch needs a few minutes of metrics, so an outage's alarm can fire after a quick failover has finished. */
 const alarmDelayMs = 3 * minuteMs;
 
-/** The times in ALARM that began during this outage or run: from each change to ALARM until the next change. */
+/**
+ * Lists the ALARM periods that began during this outage or run. Each lasts from a change to ALARM until the next
+ * change.
+ */
 const alarmsIn = ({ alarms, run, readAt }: Source): readonly TimelineEvent[] => {
   const { badSince } = knownOf(run).assessment?.evidence ?? {};
   const since = Math.min(run.startedAt, badSince ?? run.startedAt);
@@ -69,5 +72,5 @@ const alarmsIn = ({ alarms, run, readAt }: Source): readonly TimelineEvent[] => 
 
 const callIn = ({ promotion, record }: Known): readonly TimelineEvent[] =>
   promotion?.outcome === 'requested'
-    ? [{ at: promotion.calledAt, what: `ElastiCache is asked to promote ${record.region}`, kind: 'change' }]
+    ? [{ at: promotion.calledAt, what: `The promotion of ${record.region} is requested`, kind: 'change' }]
     : [];

@@ -4,21 +4,28 @@ import type { Report } from '../contract.ts';
 import { whyFailed } from '../failure.ts';
 import type { RunRecord } from '../source.ts';
 
-/** The verdict of a run of any workflow without a known result, such as one that still runs, was stopped, or failed. */
+/**
+ * Builds the summary for a run of any workflow that has no known result, such as one that is still running, was
+ * stopped, or failed.
+ */
 export const unendedVerdict = (
   { status, failure }: RunRecord,
   { subject, error }: { readonly subject: string; readonly error?: CaughtError | undefined },
 ): Report['verdict'] => {
   if (status === 'RUNNING')
-    return { mark: 'quiet', headline: `${subject} has not ended`, sentences: ['This report shows its steps so far.'] };
+    return {
+      mark: 'quiet',
+      headline: `${subject} is still running`,
+      sentences: ['This report shows its steps so far.'],
+    };
   if (status === 'SUCCEEDED')
     return {
       mark: 'quiet',
-      headline: `${subject} has ended`,
+      headline: `${subject} has finished`,
       sentences: ['This version of gdf cannot read its result.'],
     };
   if (status === 'ABORTED') return { mark: 'bad', headline: `${subject} was stopped`, sentences: [] };
-  if (status === 'TIMED_OUT') return { mark: 'bad', headline: `${subject} ran out of time`, sentences: [] };
+  if (status === 'TIMED_OUT') return { mark: 'bad', headline: `${subject} timed out`, sentences: [] };
   const cause = error ?? (failure && { Error: failure.error, Cause: failure.cause });
   return cause
     ? { mark: 'bad', headline: `${subject} failed: ${cause.Error}`, sentences: [sentenceOf(whyFailed(cause))] }

@@ -12,7 +12,7 @@ import type { Request } from './requests.ts';
 import { unendedVerdict } from './unended.ts';
 import { elsewhereLines, waitLine } from './waits.ts';
 
-/** The effects of a run on clients, and the requests for approval around it. */
+/** The effects of a run on clients, and the related approval requests. */
 export interface Effects {
   readonly loss: Loss;
   readonly waits: readonly Wait[];
@@ -22,18 +22,18 @@ export interface Effects {
 
 type Verdict = Report['verdict'];
 
-/** The result of a run, which people read first. */
+/** Builds the summary of a run, which appears at the top of the report. */
 export const verdictOf = (known: Known, effects: Effects): Verdict => {
   const { outcome, record, error } = known;
   const moved = movedBy(known);
   if (moved) return ofMove(known, moved, effects);
   if (outcome?.outcome === 'adopted') {
     const sentences = [...dnsLines(known, effects), ...leftToDo(known)];
-    const headline = `${record.region} was the primary already, and is published`;
+    const headline = `${record.region} was already the primary, and its endpoint is published`;
     return { mark: isComplete(known) ? 'good' : 'mixed', headline, sentences };
   }
   if (outcome?.outcome === 'planned')
-    return { mark: 'quiet', headline: 'A dry run: nothing was changed', sentences: [sentenceOf(outcome.reason)] };
+    return { mark: 'quiet', headline: 'Dry run: nothing was changed', sentences: [sentenceOf(outcome.reason)] };
   if (outcome) return ofHold(known, outcome, effects);
   const { sentences, ...verdict } = unendedVerdict(record, { subject: 'The run', error });
   const before = paragraph([...causeLines(known), ...deciderLines(known, effects.requests)]);
@@ -46,21 +46,21 @@ export const verdictOf = (known: Known, effects: Effects): Verdict => {
 const paragraph = (sentences: readonly string[]): readonly string[] =>
   sentences.length > 0 ? [sentences.join(' ')] : [];
 
-/** The checks are those of the run's own Region, where a cut link looks like an outage. */
+/** The checks come from the run's own Region, where a network partition looks like an outage. */
 const causeLines = (known: Known): readonly string[] => {
   const outage = outageOf(known);
   if (!outage) return [];
   const { primary } = known.assessment?.evidence.roles ?? {};
   const cache = primary === undefined ? 'The primary cache' : `The primary cache in ${primary}`;
-  return [`${cache} began to fail its health checks at ${timeOf(isoOf(outage.firstBadAt))}.`];
+  return [`${cache} started failing its health checks at ${timeOf(isoOf(outage.firstBadAt))}.`];
 };
 
 const holds: Readonly<Record<HoldName, string>> = {
-  Unanswered: 'nobody answered the request for approval',
+  Unanswered: 'nobody responded to the approval request',
   ApprovalDeclined: 'the failover was declined',
   PlanChanged: 'the last check stopped it',
   ClaimLost: 'another run took over',
-  ClaimRefused: 'another run was at work',
+  ClaimRefused: 'another run was in progress',
 };
 
 const ofHold = (known: Known, { heldBy, reason, objections }: Outcome, { requests }: Effects): Verdict => {
@@ -73,10 +73,8 @@ const ofHold = (known: Known, { heldBy, reason, objections }: Outcome, { request
       ...causeLines(known),
       ...paragraph(deciderLines(known, requests)),
       ...(wasServed(known.assessment?.evidence) ? ['Clients could write when the run checked.'] : []),
-      ...(isByPeople && requests.length > 0
-        ? []
-        : [sentenceOf(withoutUnfilled(`What stopped it: ${reasons.join('; ')}`))]),
-      ...(outageOf(known) ? ['This run lost no writes. It does not show when the outage ended.'] : []),
+      ...(isByPeople && requests.length > 0 ? [] : [sentenceOf(withoutUnfilled(`Reason: ${reasons.join('; ')}`))]),
+      ...(outageOf(known) ? ['This run did not lose any writes. It does not show when the outage ended.'] : []),
     ],
   };
 };
@@ -91,10 +89,14 @@ const ofMove = (known: Known, { from, to }: Moved, effects: Effects): Verdict =>
     headline: isPlanned ? `The primary moved${origin} to ${to}` : `${to} took over${origin}`,
     sentences: [
       ...causeLines(known),
-      ...(outcome?.outcome === 'separated' ? [`${to} left its Global Datastore. People must rebuild it.`] : []),
+      ...(outcome?.outcome === 'separated'
+        ? [`${to} left its Global Datastore. You must rebuild the Global Datastore.`]
+        : []),
       ...paragraph([waitLine(effects.waits), ...elsewhereLines(known, effects.waits)]),
       lossLine(effects.loss),
-      ...(doubt === undefined ? [] : [sentenceOf(`The run could not prove that all writes arrived: ${doubt}`)]),
+      ...(doubt === undefined
+        ? []
+        : [sentenceOf(`The run could not verify that all writes were replicated: ${doubt}`)]),
       ...paragraph(deciderLines(known, effects.requests)),
       ...dnsLines(known, effects),
       ...leftToDo(known),
@@ -104,24 +106,26 @@ const ofMove = (known: Known, { from, to }: Moved, effects: Effects): Verdict =>
 
 const isComplete = (known: Known): boolean => !dnsFailureOf(known) && leftToDo(known).length === 0;
 
-/** What the run could not do, apart from a change of the DNS record, which `dnsLines` tells. */
+/** Lists the steps that the run could not complete, except for the DNS update, which `dnsLines` covers. */
 const leftToDo = (known: Known): string[] => {
   const { outcome, verification } = known;
   const dnsFailures = verification?.differences.filter((_, index) => verification.differenceCodes?.[index]) ?? [];
   const rest = (outcome?.degraded ?? []).filter((text) => !dnsFailureOf(known) || !dnsFailures.includes(text));
-  return rest.map((text) => sentenceOf(`Still open when the run ended: ${text}`));
+  return rest.map((text) => sentenceOf(`Unresolved when the run ended: ${text}`));
 };
 
-/** What a failed run had done before. People must know whether it had called ElastiCache. */
+/** Describes what a run had done before it failed. The reader must know whether it had called ElastiCache. */
 const doneBefore = ({ promotion, promotionError, separation, check, record }: Known): readonly string[] => {
   const { region, steps } = record;
-  if (check?.done) return [`By then ${region} was the primary and took writes.`];
-  if (separation) return [`It had asked ElastiCache to separate ${region}, and did not see it take writes.`];
-  if (promotion) return [`It had asked ElastiCache to promote ${region}, and did not see it take writes.`];
+  if (check?.done) return [`By then, ${region} was the primary and was accepting writes.`];
+  if (separation)
+    return [`It had requested the separation of ${region}, but could not confirm that the cluster accepted writes.`];
+  if (promotion)
+    return [`It had requested the promotion of ${region}, but could not confirm that the cluster accepted writes.`];
   if (promotionError) return [sentenceOf(`Its call to ElastiCache had failed: ${whyFailed(promotionError)}`)];
   const called = steps.some(({ name }) => calling.includes(name));
   return called || steps.length === 0 ? [] : ['It had not called ElastiCache.'];
 };
 
-/** The states that may call ElastiCache to change something. */
+/** The states that can make a mutating call to ElastiCache. */
 const calling = ['PromoteRegion', 'SwitchOver', 'SeparateRegion', 'CreateCluster'];

@@ -2,14 +2,14 @@ import { h, type JSX } from 'preact';
 import { dayMs, hourMs, minuteMs } from '../../functions/shared/time.ts';
 import { lengthOf } from '../format.ts';
 
-/** The time range of a picture, in milliseconds since the Unix epoch. Times are shown relative to `origin`. */
+/** The time range of a chart, in milliseconds since the Unix epoch. Times are shown relative to `origin`. */
 export interface Span {
   readonly from: number;
   readonly to: number;
   readonly origin: number;
 }
 
-/** The time range that contains all of these instants, with a small margin on both sides. */
+/** Computes the time range that contains all of these instants, with a small margin on both sides. */
 export const spanOf = (instants: readonly string[], origin: number): Span => {
   const times = [origin, ...instants.map((at) => Date.parse(at))];
   const [from, to] = [Math.min(...times), Math.max(...times)];
@@ -17,7 +17,7 @@ export const spanOf = (instants: readonly string[], origin: number): Span => {
   return { from: from - margin, to: to + margin, origin };
 };
 
-/** The position of an instant in the range, in percent from the left. */
+/** The position of an instant in the range, as a percentage from the left. */
 export const placeOf = (at: number, { from, to }: Span): number => (100 * (at - from)) / (to - from);
 
 const units = [
@@ -27,10 +27,10 @@ const units = [
   { name: 'd', ms: dayMs, steps: [1, 2, 5, 20, 100, 1000] },
 ].flatMap(({ steps, ...unit }) => steps.map((step) => ({ ...unit, step })));
 
-/** So many labels fit side by side on a phone. */
+/** The number of labels that fit side by side on a phone. */
 const maxTicks = 6;
 
-/** The ticks of the axis: round times after the origin in one unit, such as every 15 s or every 5 min. */
+/** Computes the axis ticks at round intervals from the origin, such as every 15 s or every 5 min. */
 const ticksIn = (span: Span): readonly { readonly place: number; readonly label: string }[] => {
   const { from, to, origin } = span;
   const unit = units.find(({ ms, step }) => to - from < maxTicks * ms * step);
@@ -45,7 +45,7 @@ const ticksIn = (span: Span): readonly { readonly place: number; readonly label:
     }));
 };
 
-/** The times of a picture. They are hidden from screen readers, because each entry in the picture has its own time. */
+/** Renders a chart's time axis. It is hidden from screen readers, because each entry in the chart has its own time. */
 export const axis = (span: Span): JSX.Element =>
   h(
     'div',
@@ -53,11 +53,11 @@ export const axis = (span: Span): JSX.Element =>
     ticksIn(span).map(({ place, label }) => h('span', { style: `left:${place.toFixed(2)}%` }, label)),
   );
 
-/** A time relative to the origin, such as `+11 s`. */
+/** Formats a time relative to the origin, such as `+11 s`. */
 export const afterOf = (ms: number): string =>
   Math.abs(ms) < 100 ? '0' : `${ms < 0 ? '−' : '+'}${lengthOf(Math.abs(ms))}`;
 
-/** The grid lines behind a picture, one for each tick, as a CSS background. */
+/** The grid lines behind a chart, one per tick, as a CSS background. */
 export const gridLines = (span: Span): string =>
   ticksIn(span)
     .map(({ place, label }) => {

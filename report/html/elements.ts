@@ -1,6 +1,6 @@
 import { type ComponentChildren, h, type JSX } from 'preact';
 
-/** A part of the report with its heading. Undefined if it has no content. */
+/** Renders a report section with its heading. Undefined if it has no content. */
 export const section = (heading: string, ...children: ComponentChildren[]): JSX.Element | undefined =>
   children.flat().some(Boolean) ? h('section', null, h('h2', null, heading), children) : undefined;
 
@@ -13,7 +13,7 @@ export const list = (lines: readonly string[]): JSX.Element | undefined =>
         lines.map((text) => h('li', null, text)),
       );
 
-/** `heads` has the title of each column, and its width in percent. */
+/** `heads` maps each column title to its width in percent. */
 export const table = (
   heads: Readonly<Record<string, number>>,
   rows: readonly (readonly ComponentChildren[])[],
@@ -45,13 +45,13 @@ export const breakable = (text: string): ComponentChildren =>
 
 export const headCell = (text: string): JSX.Element => h('th', { scope: 'col' }, text);
 
-/** Prevents line breaks within the name of a Region, or within a duration. */
+/** Prevents line breaks inside a Region name or a duration. */
 export const unbroken = (text: string): ComponentChildren =>
   text
     .split(/(\b[a-z]{2}(?:-[a-z]+)+-\d\b|\b(?:\d+ (?:h|min) )?\d[\d.]* (?:h|min|m?s)\b)/)
     .map((part, index) => (index % 2 === 1 ? h('span', { class: 'name' }, part) : part));
 
-/** Says what each colour means. The key of an entry is its CSS class. */
+/** Renders the colour legend. Each entry's key is its CSS class. */
 export const legend = (entries: readonly (readonly [tone: string, meaning: string])[]): JSX.Element =>
   h(
     'p',

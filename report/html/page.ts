@@ -10,7 +10,7 @@ import { stagesPart } from './stages.ts';
 import { style } from './style.ts';
 import { timeline } from './timeline.ts';
 
-/** The report as one HTML file, which loads no other files and contains no scripts. All text is escaped. Pure. */
+/** Renders the report as a self-contained HTML file without scripts. All text is escaped. Pure. */
 export const htmlOf = (report: Report): string => `<!doctype html>\n${renderToString(page(report))}\n`;
 
 const page = (report: Report): JSX.Element =>
@@ -31,15 +31,24 @@ const page = (report: Report): JSX.Element =>
   );
 
 const rehearsals = {
-  drill: { label: 'Drill', note: 'AWS was simulated, and the Redis servers were real. No real system was affected.' },
-  sandbox: { label: 'Sandbox', note: 'This run happened in a simulated AWS. No real system was affected.' },
+  drill: {
+    label: 'Drill',
+    note: 'AWS was simulated, but the Redis servers were real. No production systems were affected.',
+  },
+  sandbox: {
+    label: 'Sandbox',
+    note: 'This run took place in a simulated AWS environment. No production systems were affected.',
+  },
 } as const;
 
-/** A rehearsal says so first, because a heading is often all that gets passed on. */
+/** A rehearsal is labelled in the heading, because the heading is often all that gets forwarded. */
 const headingOf = ({ rehearsal, verdict }: Report): string =>
   rehearsal ? `${rehearsals[rehearsal].label}: ${verdict.headline}` : verdict.headline;
 
-/** Stays at the edge of the window and of each printed page, so that no part passes for evidence from AWS. */
+/**
+ * The ribbon stays at the edge of the window and of every printed page, so that no excerpt can be mistaken for evidence
+ * from AWS.
+ */
 const ribbon = ({ rehearsal }: Report): JSX.Element | undefined =>
   rehearsal && h('aside', { class: 'ribbon' }, `${rehearsals[rehearsal].label}: AWS was simulated`);
 
@@ -73,11 +82,11 @@ const tile = ({ name, besides, ...first }: Figure): JSX.Element =>
 
 const parts = (report: Report): readonly (JSX.Element | false | undefined)[] => [
   stagesPart(report),
-  checksPart('Criteria of the game day', report.criteria),
+  checksPart('Game day criteria', report.criteria),
   section(
     'What happened',
     report.happenings.length > 0 && [
-      h('p', { class: 'soft' }, `Times count from ${report.origin.what}, at ${timeOf(report.origin.at)}.`),
+      h('p', { class: 'soft' }, `Times are relative to ${report.origin.what}, at ${timeOf(report.origin.at)}.`),
       timeline(report),
     ],
     plots(report),

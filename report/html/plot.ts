@@ -6,7 +6,7 @@ import { isoOf } from '../format.ts';
 import { afterOf, axis, gridLines, placeOf, type Span, spanOf } from './axis.ts';
 import { headCell, legend } from './elements.ts';
 
-/** All plots, one below the other, with the same time range. */
+/** Renders all plots, stacked vertically and sharing one time range. */
 export const plots = ({ plots: all, origin }: Report): readonly JSX.Element[] => {
   const instants = all.flatMap(({ series }) => series.flatMap(({ points }) => points.map(({ at }) => at)));
   const span = spanOf(instants, Date.parse(origin.at));
@@ -15,7 +15,7 @@ export const plots = ({ plots: all, origin }: Report): readonly JSX.Element[] =>
   return all.map((plot) => figure(plot, { span, toneOf: (name) => `series${regions.indexOf(name)}` }));
 };
 
-/** The size of a plot in its own units. The browser stretches it to the available space. */
+/** The size of a plot in SVG units. The browser stretches it to fill the available space. */
 export const size = { width: 1000, height: 100 };
 
 const figure = (plot: Plot, { span, toneOf }: { span: Span; toneOf: (region: string) => string }): JSX.Element => {
@@ -78,7 +78,10 @@ const curve = (points: readonly Point[], { y, span, shape, tone }: Frame): JSX.E
   );
 };
 
-/** Splits steps where data is missing. The last value before an outage would otherwise be drawn across it. */
+/**
+ * Splits a step plot where data is missing. Otherwise, the last value before an outage would be drawn across the
+ * outage.
+ */
 const withoutGaps = (points: readonly Point[]): Point[][] => {
   const times = points.map(({ at }) => Date.parse(at));
   const gaps = times.slice(1).map((at, index) => at - (times[index] ?? at));
@@ -93,18 +96,18 @@ const withoutGaps = (points: readonly Point[]): Point[][] => {
   return parts;
 };
 
-/** The values of a plot as a table, for people who cannot see the plot or need exact values. */
+/** Renders a plot's values as a table, for readers who cannot see the plot or who need exact values. */
 const numbers = ({ series, unit }: Plot, { origin }: Span): JSX.Element => {
   const times = [...new Set(series.flatMap(({ points }) => points.map(({ at }) => at)))].sort();
   const values = series.map(({ points }) => new Map(points.map(({ at, value }) => [at, value])));
   return h(
     'details',
     null,
-    h('summary', null, 'The numbers'),
+    h('summary', null, 'Data table'),
     h(
       'table',
       null,
-      h('thead', null, h('tr', null, ['After', ...series.map(({ name }) => `${name}, ${unit}`)].map(headCell))),
+      h('thead', null, h('tr', null, ['Time', ...series.map(({ name }) => `${name}, ${unit}`)].map(headCell))),
       h(
         'tbody',
         null,

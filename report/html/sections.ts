@@ -5,17 +5,17 @@ import type { Endpoint, Report } from '../contract.ts';
 import { dateTimeOf, lengthOf, timeOf } from '../format.ts';
 import { badge, breakable, list, section, table, unbroken } from './elements.ts';
 
-const weights = { for: ['good', 'yes'], against: ['bad', 'no'], unknown: ['quiet', 'not known'] } as const;
+const weights = { for: ['good', 'yes'], against: ['bad', 'no'], unknown: ['quiet', 'unknown'] } as const;
 
 export const decisionPart = ({ decision }: Report): JSX.Element | undefined =>
   decision &&
   section(
-    'Why the run decided so',
+    'Why the run made this decision',
     h('p', null, `${decision.by} checked at ${timeOf(decision.at)}. ${decision.reason}`),
     list(decision.objections.map(({ guard, reason }) => sentenceOf(`${guard}: ${reason}`))),
     list(decision.waived.map(({ guard, reason }) => sentenceOf(`The request overrode ${guard}: ${reason}`))),
     table(
-      { Question: 36, Answer: 13, 'What was seen': 51 },
+      { Question: 36, Answer: 13, Observation: 51 },
       decision.evidence.map(({ what, weight, seen }) => [what, badge(weights[weight]), unbroken(sentenceOf(seen))]),
     ),
   );
@@ -32,12 +32,12 @@ const endpoint = ({ endpoint: text, about }: Endpoint, since?: string): Componen
   since !== undefined && h('small', null, `since ${dateTimeOf(since)}`),
 ];
 
-/** Left out if the run published nothing. */
+/** Omitted if the run did not publish anything. */
 export const publishedPart = ({ published }: Report): JSX.Element | false | undefined =>
   published.some(({ after }) => after) &&
   section(
     'What was published',
-    h('p', { class: 'soft' }, 'Clients find the primary through the parameter of their Region, or through DNS.'),
+    h('p', { class: 'soft' }, "Clients find the primary through their Region's parameter or through DNS."),
     table(
       { Where: 24, Before: 38, After: 38 },
       published.map(({ what, where, before, after, at }) => [
@@ -56,7 +56,7 @@ export const checksPart = (heading: string, checks: Report['checks']): JSX.Eleme
       checks.map(({ what, passed, value, limit, details }) => [
         [
           sentenceOf(what),
-          limit !== undefined && h('small', null, `Found: ${value}. Limit: ${limit}.`),
+          limit !== undefined && h('small', null, `Measured: ${value}. Limit: ${limit}.`),
           list(details.map(sentenceOf)),
         ],
         badge(passed ? ['good', 'passed'] : ['bad', 'failed']),
@@ -75,10 +75,10 @@ export const runsPart = ({ runs, writtenAt }: Report): JSX.Element | undefined =
         reason === '' ? outcome : `${outcome}: ${reason}`,
       ]),
     ),
-    h('small', null, `Written ${dateTimeOf(writtenAt)} from the journal and the history of these runs.`),
+    h('small', null, `Generated ${dateTimeOf(writtenAt)} from the journal and the execution history of these runs.`),
   );
 
 const lasted = (startedAt: string, endedAt: string | undefined): string => {
-  if (endedAt === undefined) return 'not ended yet';
-  return endedAt === startedAt ? 'time of its end' : `took ${lengthOf(Date.parse(endedAt) - Date.parse(startedAt))}`;
+  if (endedAt === undefined) return 'still running';
+  return endedAt === startedAt ? 'end time' : `took ${lengthOf(Date.parse(endedAt) - Date.parse(startedAt))}`;
 };

@@ -3,7 +3,7 @@ import type { Report } from '../contract.ts';
 import { lengthOf } from '../format.ts';
 import { section, unbroken } from './elements.ts';
 
-/** One bar for each stage, as long as its share of the time without writes. */
+/** Renders one bar per stage, proportional to its share of the write downtime. */
 export const stagesPart = ({ stages = [] }: Report): JSX.Element | undefined => {
   const total = stages.reduce((sum, { ms }) => sum + ms, 0);
   const rows = stages.map(({ what, kind, ms }) =>

@@ -3,7 +3,7 @@ const light = `--paper:#fff;--panel:#f6f8fa;--ink:#1f2328;--soft:#59636e;--line:
 const dark = `--paper:#0d1117;--panel:#161b22;--ink:#e6edf3;--soft:#9da7b3;--line:#333b45;
 --bad:#ff8078;--work:#6cb0ff;--good:#4fc27a;--people:#c4a0ff;--mixed:#e0a84a;--teal:#4cc9d6`;
 
-/** The style sheet of the report. It follows the reader's colour scheme, and fits any screen width and paper. */
+/** The report's style sheet. It follows the reader's colour scheme and adapts to any screen width and to print. */
 export const style = `
 :root{color-scheme:light dark;${light}}
 @media (prefers-color-scheme:dark){:root{${dark}}}

@@ -5,12 +5,13 @@ import { lengthOf } from '../format.ts';
 import { afterOf, axis, gridLines, placeOf, type Span, spanOf } from './axis.ts';
 import { legend, unbroken } from './elements.ts';
 
-/** All events as a list. Each line has its time, and a mark on a common time axis. */
+/** Renders all events as a list. Each line has a time and a marker on a shared time axis. */
 export const timeline = ({ happenings, origin, runs, writtenAt }: Report): JSX.Element => {
-  // A lost Region may copy the parameter hours later. Such an event is drawn at the edge, so that the axis stays short.
+  // A failed Region may copy the parameter hours later. Such an event is drawn at the edge to keep the axis short.
   const end = Date.parse(runs[0]?.endedAt ?? writtenAt) + afterwardsMs;
   const isEarly = (at: string): boolean => Date.parse(at) <= end;
-  // A restart outlasts the run by minutes, and clients wait for it. An alarm may last for hours after they are served.
+  // A restart outlasts the run by minutes, and clients wait for it, so it extends the axis. An alarm can stay active
+  // for hours after clients recover, so it does not.
   const instants = happenings
     .filter(({ at }) => isEarly(at))
     .flatMap(({ at, until = at, kind }) => (kind === 'work' || isEarly(until) ? [at, until] : [at]));
@@ -29,15 +30,15 @@ export const timeline = ({ happenings, origin, runs, writtenAt }: Report): JSX.E
   );
 };
 
-/** What begins more than this long after the run does not extend the time axis. */
+/** An event that begins more than this long after the run does not extend the time axis. */
 const afterwardsMs = 2 * minuteMs;
 
 const meanings = {
   trouble: 'Outage or alarm',
-  work: 'Step of the run',
-  failed: 'Step that did not succeed',
+  work: 'Run step',
+  failed: 'Failed step',
   change: 'Change',
-  people: 'People',
+  people: 'Operator action',
 } as const;
 
 const toneOf = ({ kind, isFailed }: TimelineEvent): keyof typeof meanings => (isFailed ? 'failed' : kind);
@@ -60,7 +61,9 @@ const line = (event: TimelineEvent, span: Span): JSX.Element => {
   );
 };
 
-/** A dot for an instant, or a bar for a duration. An arrow marks what begins or ends after the end of the axis. */
+/**
+ * Renders a dot for an instant or a bar for a duration. An arrow marks an event that begins or ends beyond the axis.
+ */
 const mark = (from: number, to: number | undefined, span: Span): JSX.Element => {
   if (from > span.to) return h('i', { class: 'later' }, 'later →');
   const within = (at: number): number => Math.min(100, placeOf(at, span));
