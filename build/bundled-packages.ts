@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Metafile } from 'esbuild';
 
-/** What a package says of itself in its package.json. */
+/** The metadata from a package's package.json. */
 export interface Package {
   readonly folder: string;
   readonly name: string;
@@ -12,7 +12,7 @@ export interface Package {
   readonly homepage?: string;
 }
 
-/** The packages of which the bundles contain code. Each version comes once, in an order that no machine changes. */
+/** Lists the packages that contribute code to the bundles. Each version appears once, in a deterministic order. */
 export const packagesIn = (bundles: readonly Metafile[], root: string): readonly Package[] => {
   const files = bundles.flatMap(({ outputs }) => Object.values(outputs).flatMap(({ inputs }) => Object.keys(inputs)));
   const packages = [...new Set(files.flatMap(folderOf))].sort().map((folder) => packageAt(path.join(root, folder)));
@@ -24,5 +24,5 @@ export const packageAt = (folder: string): Package => ({
   folder,
 });
 
-/** The package folder of a file, such as `node_modules/@scope/name`. Empty for a file of no package. */
+/** Returns the package folder that contains a file, such as `node_modules/@scope/name`, or nothing if there is none. */
 const folderOf = (file: string): string[] => /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file)?.slice(0, 1) ?? [];

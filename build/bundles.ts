@@ -18,8 +18,8 @@ export const bundleLibrary = (entry: string, outfile: string): Promise<Metafile>
   });
 
 /**
- * Bundles a module for applications as one file. It needs neither the CDK nor the AWS SDK to be installed. Node loads
- * the CommonJS file. Bundlers take the `.mjs`, because `require` does not work in the ES module that they may write.
+ * Bundles a module for applications into a single file that does not depend on the CDK or the AWS SDK. Node loads the
+ * CommonJS file. Bundlers use the `.mjs` file, because `require` does not work if their output is an ES module.
  */
 export const bundleEndpoint = (entry: string, outfile: string): Promise<Metafile> =>
   written({

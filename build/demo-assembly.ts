@@ -7,10 +7,13 @@ import config from '../failover.config.ts';
 import type * as library from '../infra/index.ts';
 import { quietly } from '../infra/synthesise.ts';
 
-/** The files of a cloud assembly by their paths, without the functions' code, which the package has already. */
+/** The files of a cloud assembly, keyed by path. Excludes the function code, which the package already contains. */
 export type DemoAssembly = Readonly<Record<string, string>>;
 
-/** Synthesises the demo's stacks for the package, so that a drill needs no CDK. `built` is the package's library. */
+/**
+ * Synthesises the demo stacks for the package, so that a drill can run without the CDK. `built` is the path of the
+ * bundled library.
+ */
 export const demoAssembly = (built: string): DemoAssembly => {
   const { addFailoverStacks }: typeof library = createRequire(import.meta.url)(built);
   const outdir = mkdtempSync(path.join(tmpdir(), 'failover-demo-'));

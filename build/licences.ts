@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Package } from './bundled-packages.ts';
 
-/** The licence texts of the packages. Packages with the same text share it. */
+/** Concatenates the packages' licence texts. Identical texts appear only once. */
 export const licencesOf = (packages: readonly Package[]): string =>
   [...Map.groupBy(packages, textOf)]
     .map(([text, these]) => `${these.map(({ name, version }) => `${name} ${version}`).join('\n')}\n\n${text.trim()}\n`)
@@ -11,7 +11,7 @@ export const licencesOf = (packages: readonly Package[]): string =>
 const textOf = ({ folder, license, author, homepage }: Package): string => {
   const file = readdirSync(folder).find((name) => /^licen[cs]e/i.test(name));
   if (file !== undefined) return readFileSync(path.join(folder, file), 'utf8');
-  // Some packages name their licence, but do not contain its text.
+  // Some packages declare a licence but do not include its text.
   if (!license) throw new Error(`${folder}: no licence to ship`);
   return `License: ${license}. Copyright: ${typeof author === 'object' ? author.name : author}. ${homepage}`;
 };

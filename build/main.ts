@@ -18,18 +18,18 @@ const dist = path.join(root, 'dist');
 const source = (name: string): string => path.join(root, name);
 const inDist = (name: string): string => path.join(dist, name);
 
-// esbuild and tsc are Go programs. With fewer garbage collections, they take more memory and less time.
+// esbuild and tsc are Go programs. Collecting garbage less often trades memory for speed.
 process.env.GOGC ??= '400';
 
 rmSync(dist, { recursive: true, force: true });
 mkdirSync(dist);
-// Tells TypeScript that the declarations belong to a CommonJS module.
+// Marks the declarations as belonging to a CommonJS module.
 writeFileSync(inDist('package.json'), '{"type":"commonjs"}\n');
 for (const definition of globSync('state-machines/*.json', { cwd: root }))
   cpSync(source(definition), inDist(definition));
 cpSync(source('cli/proxy/lua'), inDist('proxy/lua'), { recursive: true });
 
-// One after the other, so that esbuild holds only one of them in memory.
+// Build sequentially, so that esbuild keeps only one bundle in memory at a time.
 await writeDeclarations(inDist('types'));
 const bundles = [
   ...(await bundleFunctions(inDist('functions'))),

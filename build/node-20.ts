@@ -1,4 +1,5 @@
-// What the commands and the sandbox use of ES2024, and Node 20 lacks. tsconfig.json allows nothing newer.
+// Polyfills for the ES2024 features that the commands and the sandbox use but Node 20 lacks. tsconfig.json does not
+// allow anything newer.
 
 Map.groupBy ??= <K, T>(items: Iterable<T>, keyOf: (item: T, index: number) => K): Map<K, T[]> => {
   const groups = new Map<K, T[]>();

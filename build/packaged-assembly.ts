@@ -4,8 +4,8 @@ import { temporaryAssembly } from '../infra/synthesise.ts';
 import type { DemoAssembly } from './demo-assembly.ts';
 
 /**
- * Replaces `sandbox/world/assembly.ts` in the npm package. Writes the assembly that was synthesised when the package
- * was built to a temporary folder.
+ * Replaces `sandbox/world/assembly.ts` in the npm package. Extracts the assembly that was synthesised at build time
+ * into a temporary folder.
  */
 export const freshAssembly = async (): Promise<{ directory: string; synthesised: boolean }> => {
   const dist = path.join(import.meta.dirname, '..');

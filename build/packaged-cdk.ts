@@ -4,7 +4,7 @@ import path from 'node:path';
 import { shellWord } from '../cli/text.ts';
 import { NotSynthesised } from '../infra/not-synthesised.ts';
 
-/** Replaces `infra/load-cdk.ts` in the npm package, which uses the CDK that is installed beside it. */
+/** Replaces `infra/load-cdk.ts` in the npm package. Loads the CDK that is installed alongside the package. */
 export const loadCdk = async () => {
   const require = createRequire(import.meta.url);
   try {
@@ -12,11 +12,16 @@ export const loadCdk = async () => {
   } catch (cause) {
     if (Object(cause).code !== 'MODULE_NOT_FOUND') throw cause;
     const command = `npm install${whereInstalled()} aws-cdk-lib constructs`;
-    throw new NotSynthesised(`this needs the CDK's library beside this package: ${command}`, { cause });
+    throw new NotSynthesised(
+      `this command requires the CDK library to be installed alongside this package: ${command}`,
+      { cause },
+    );
   }
 };
 
-/** The option of npm that installs beside this package. Only a global installation has no package.json. */
+/**
+ * Returns the npm option that installs alongside this package. A missing package.json indicates a global installation.
+ */
 const whereInstalled = (): string => {
   const [project = ''] = import.meta.dirname.split(`${path.sep}node_modules${path.sep}`);
   if (!existsSync(path.join(project, 'package.json'))) return ' --global';

@@ -1,6 +1,6 @@
 import path from 'node:path';
 
-/** Replaces `infra/constructs/files.ts` in the npm package, where all files are beside the library. */
+/** Replaces `infra/constructs/files.ts` in the npm package, where all files are in the library's folder. */
 export const root = import.meta.dirname;
 
 /** The value of `codeVersion()` when the package was built. */

@@ -6,7 +6,7 @@ import path from 'node:path';
 export const runInCheckout = async (program: string, args: readonly string[]): Promise<number> => {
   const file = path.join(import.meta.dirname, '..', program.replace(/\.ts$/, '.mjs'));
   const child = spawn(process.execPath, [file, ...args], { stdio: 'inherit' });
-  // Ctrl-C reaches both processes. gdf ignores it, and exits after the program has ended.
+  // Both processes receive Ctrl-C. gdf ignores it and waits for the child process to exit.
   process.on('SIGINT', () => {});
   process.on('SIGTERM', () => child.kill('SIGTERM'));
   const [status] = await once(child, 'close');

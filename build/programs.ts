@@ -16,7 +16,7 @@ const programs = [
   ...['main', 'preload'].map((name) => `sandbox/lambda/worker/${name}.ts`),
 ];
 
-/** The code starts a thread by the URL of its source. In the package, this must be the URL of its bundle. */
+/** The code starts each thread from its source URL. In the package, that URL must point to the bundle instead. */
 const bundledThreads: Plugin = {
   name: 'bundled-threads',
   setup: ({ onLoad }) => {
@@ -32,8 +32,8 @@ const bundledThreads: Plugin = {
 };
 
 /**
- * Bundles the programs into the folders of their sources. What they share, or load only on demand, goes into `chunks/`.
- * Code finds files by relative paths, so that folder must lie as deep as `cli/` and `sandbox/`.
+ * Bundles the programs, mirroring the source folders. Shared and lazily loaded code goes into `chunks/`. The code
+ * locates files by relative path, so that folder must be at the same depth as `cli/` and `sandbox/`.
  */
 export const bundlePrograms = (outdir: string): Promise<Metafile> =>
   written({
@@ -47,7 +47,7 @@ export const bundlePrograms = (outdir: string): Promise<Metafile> =>
     minify: true,
     mainFields: ['module', 'main'],
     banner: { js: requireForDependencies },
-    // The functions are written for Lambda's Node. Their threads get the polyfills with `preload`.
+    // The functions target Lambda's Node version. Their threads get the polyfills through `preload`.
     inject: [path.join(import.meta.dirname, 'node-20.ts')],
     plugins: [
       instead('checkout', 'packaged-programs'),

@@ -1,9 +1,8 @@
 import { type Package, packageAt } from './bundled-packages.ts';
 
 /**
- * The bundled packages as a CycloneDX document, because a scanner does not find them in minified code. It has neither a
- * time nor a serial number, so that the same input gives the same bytes.
- * https://cyclonedx.org/docs/1.6/json/
+ * Lists the bundled packages in a CycloneDX document, because scanners cannot detect them in minified code. The
+ * timestamp and serial number are omitted to keep the build reproducible. https://cyclonedx.org/docs/1.6/json/
  */
 export const sbomOf = (packages: readonly Package[], root: string): string => {
   const component = componentOf(packageAt(root));

@@ -4,23 +4,24 @@ import { type EndpointOptions, isNewer, type PublishedEndpoint, readPublished } 
 export type { EndpointOptions, PublishedEndpoint } from './published.ts';
 
 export interface Endpoint {
-  /** The endpoint of the primary, from memory once a Region has answered. Rejects as long as no Region has answered. */
+  /**
+   * Returns the primary's endpoint. The value is cached after the first Region responds. Until then, the promise
+   * rejects.
+   */
   current(): Promise<PublishedEndpoint>;
   /**
-   * Call this for every failed command, because the primary may have moved. Reads the endpoint again, at most about
-   * once a second. Resolves after the endpoint has been read, and never rejects.
+   * Call this after every failed command, because the primary may have moved. It refreshes the endpoint, at most about
+   * once per second. Resolves after the endpoint has been read, and never rejects.
    */
   failed(error: unknown): Promise<void>;
 }
 
-/**
- * Parameter Store allows 40 reads a second for a whole account and Region, so clients must not read at the same time.
- */
+/** Parameter Store allows 40 reads per second per account and Region, so clients must not all read at the same time. */
 const jittered = (ms: number): number => ms * (0.75 + 0.5 * Math.random());
 
 /**
- * Follows the endpoint that the failover publishes. Reads only Parameter Store, and needs neither DNS nor the lost
- * Region.
+ * Tracks the endpoint that the failover publishes. Reads only Parameter Store, and does not depend on DNS or on the
+ * failed Region.
  */
 export const endpoint = (options: EndpointOptions): Endpoint => {
   const read = readPublished(options);
@@ -35,13 +36,13 @@ export const endpoint = (options: EndpointOptions): Endpoint => {
     nextPollAt = performance.now() + jittered(1000);
     nextCheck = performance.now() + jittered(60_000);
     const found = await read();
-    // A Region that has just returned may publish an older endpoint than the known one.
-    // One that somebody mistyped is repaired under the same epoch. That counts only if the known endpoint fails.
+    // A Region that has just recovered may publish an older endpoint than the cached one. A manually corrupted endpoint
+    // is repaired under the same epoch, and the repair is accepted only after the cached endpoint has failed.
     const isRepair = hasFailed && known !== undefined && !isNewer(known, found);
     if (known === undefined || isNewer(found, known) || isRepair) known = found;
     hasFailed = false;
   };
-  /** Callers that ask while a read is in progress share its result. */
+  /** Concurrent callers share the read that is in progress. */
   const pollSoon = (): Promise<void> => {
     polling ??= poll().finally(() => {
       polling = undefined;
@@ -52,27 +53,27 @@ export const endpoint = (options: EndpointOptions): Endpoint => {
   return {
     current: async () => {
       if (known === undefined) await pollSoon();
-      // After a separation, the old primary may still take writes. Then only a regular check notices the change.
+      // After a separation, the old primary may still accept writes, so only a periodic check detects the change.
       else if (performance.now() > nextCheck) {
         const polled = pollSoon().catch(() => {});
-        // Lambda stops what is not awaited.
+        // Lambda freezes any work that is not awaited.
         if (process.env.AWS_LAMBDA_FUNCTION_NAME) await polled;
       }
-      if (known === undefined) throw new Error(`${options.datastore}: no endpoint is known`);
+      if (known === undefined) throw new Error(`${options.datastore}: no endpoint is available`);
       return known;
     },
     failed: async (error) => {
       if (isOfPrimary(error)) return;
       hasFailed = true;
-      // The caller is handling an error already. If no Region answers, the known endpoint stays.
+      // The caller is already handling an error. If no Region responds, keep the cached endpoint.
       await pollSoon().catch(() => {});
     },
   };
 };
 
 /**
- * Whether an error is the answer of a working primary to a wrong command. Scripts and transactions wrap `READONLY` into
- * other errors, so an error that contains it does not count.
+ * Whether an error is a healthy primary's response to an invalid command. Scripts and transactions wrap `READONLY` in
+ * other errors, so any error that contains it is excluded.
  */
 const isOfPrimary = (error: unknown): boolean =>
   /^(WRONGTYPE|NOSCRIPT|ERR)\b(?!.*READONLY)/s.test(String(Object(error).message));

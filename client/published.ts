@@ -4,50 +4,51 @@ export interface EndpointOptions {
   /** The name of the datastore in the configuration. */
   readonly datastore: string;
   /**
-   * Every member Region. One is not enough: a lost Region does not answer, and after its return it may still name
-   * itself as the primary.
+   * All member Regions. One is not enough, because a failed Region does not respond, and after it recovers it may still
+   * report itself as the primary.
    */
   readonly regions: readonly string[];
   /**
-   * The hosts that the parameter may name: whole names, or endings that begin with a dot, such as
-   * `.cache.amazonaws.com`. A value with another host is ignored. Set this if the client logs in, because whoever may
-   * write the parameter in one Region could otherwise have the password sent to a host of theirs.
+   * The hosts that the parameter is allowed to point to: full names, or suffixes that begin with a dot, such as
+   * `.cache.amazonaws.com`. A value with any other host is ignored. Set this if the client authenticates. Otherwise,
+   * anyone who can write the parameter in one Region could redirect the password to their own host.
    * @default - any host
    */
   readonly hosts?: readonly string[];
-  /** @default - those that the AWS SDK finds in the environment, a profile or a role */
+  /** @default - the credentials that the AWS SDK finds in the environment, a profile or a role */
   readonly credentials?: () => Promise<{ accessKeyId: string; secretAccessKey: string; sessionToken?: string }>;
 }
 
 /** The value that each member Region publishes in Parameter Store. */
 export interface PublishedEndpoint {
   readonly datastore: string;
-  /** Orders the published values: first by counter, then by the name of the Region. */
+  /** Determines the order of published values: first by counter, then by Region name. */
   readonly epoch: { readonly counter: number; readonly region: string };
   readonly primaryRegion: string;
-  /** The host of the primary, without cluster mode. */
+  /** The primary endpoint, if cluster mode is disabled. */
   readonly primary?: string;
-  /** A host that distributes reads over the replicas, without cluster mode. */
+  /** The reader endpoint, which distributes reads across the replicas, if cluster mode is disabled. */
   readonly reader?: string;
   /** The configuration endpoint in cluster mode, or the endpoint of a serverless cache. */
   readonly configuration?: string;
   readonly port: number;
   readonly tls: boolean;
-  /** When this primary was promoted, in ISO 8601. */
+  /** The time at which this primary was promoted, in ISO 8601 format. */
   readonly promotedAt?: string;
-  /** The old cluster may still accept writes, which would be lost. Drop every connection to another address. */
+  /** The old cluster may still accept writes, which would be lost. Close all connections to other addresses. */
   readonly separated?: true;
 }
 
 export const isNewer = ({ epoch: a }: PublishedEndpoint, { epoch: b }: PublishedEndpoint): boolean =>
   a.counter > b.counter || (a.counter === b.counter && a.region > b.region);
 
-/** Milliseconds. A lost Region does not refuse connections, so a read without limits would hang. */
+/** Timeouts in milliseconds. A failed Region does not refuse connections, so a read without a timeout would hang. */
 const limits = { connectionTimeout: 1000, requestTimeout: 1000, socketTimeout: 1000 };
 const requestHandler = { ...limits, throwOnRequestTimeout: true };
 
 /**
- * Reads all Regions at once, and returns the newest endpoint. If there is none, rejects with the reason of each Region.
+ * Reads all Regions concurrently and returns the latest endpoint. If there is none, rejects with the reason for each
+ * Region.
  */
 export const readPublished = ({ datastore, regions, hosts, credentials }: EndpointOptions) => {
   const name = `/failover/${datastore}/endpoint`;
@@ -56,12 +57,12 @@ export const readPublished = ({ datastore, regions, hosts, credentials }: Endpoi
   );
   const readOne = async (store: SSMClient): Promise<PublishedEndpoint> => {
     const { Parameters: [parameter] = [] } = await store.send(new GetParametersCommand({ Names: [name] }));
-    if (parameter?.Value === undefined) throw new Error('nothing is published');
+    if (parameter?.Value === undefined) throw new Error('no endpoint is published');
     const published = parsed(parameter.Value);
     const named = [published.primary, published.reader, published.configuration];
     const stranger = hosts && named.find((host) => host !== undefined && !isAmong(host, hosts));
     if (stranger !== undefined)
-      throw new Error(`the published host ${JSON.stringify(stranger)} is not among \`hosts\``);
+      throw new Error(`the published host ${JSON.stringify(stranger)} is not listed in \`hosts\``);
     return published;
   };
 
@@ -71,7 +72,7 @@ export const readPublished = ({ datastore, regions, hosts, credentials }: Endpoi
     const [newest] = found.toSorted((a, b) => (isNewer(a, b) ? -1 : 1));
     if (newest !== undefined) return newest;
     const reasons = answers.map((answer, index) => `${regions[index]}: ${reasonOf(answer)}`);
-    throw new Error(`${name}: no Region answers with an endpoint (${reasons.join('; ')})`);
+    throw new Error(`${name}: no Region returned an endpoint (${reasons.join('; ')})`);
   };
 };
 
@@ -83,17 +84,19 @@ const parsed = (text: string): PublishedEndpoint => {
     isPort(published.port)
   )
     return published;
-  throw new Error('what is published is no endpoint');
+  throw new Error('the published value is not an endpoint');
 };
 
-/** Digits only, because in a URL the port `1@other.example` would lead to another host. */
+/** Allows only digits, because in a URL the port `1@other.example` would point to a different host. */
 const isPort = (port: unknown): boolean => /^[1-9]\d*$/.test(String(port));
 
-/** Only a plain name counts, because in a URL `other.example/.cache.amazonaws.com` would lead to another host. */
+/**
+ * Allows only plain host names, because in a URL `other.example/.cache.amazonaws.com` would point to a different host.
+ */
 const isAmong = (host: unknown, hosts: readonly string[]): boolean =>
   typeof host === 'string' &&
   /^[a-z0-9.-]+$/i.test(host) &&
   hosts.some((each) => (each.startsWith('.') ? host.endsWith(each) : host === each));
 
 const reasonOf = (answer: PromiseSettledResult<unknown>): string =>
-  answer.status === 'rejected' ? String(Object(answer.reason).message ?? answer.reason) : 'answered';
+  answer.status === 'rejected' ? String(Object(answer.reason).message ?? answer.reason) : 'responded';

@@ -2,7 +2,7 @@ exports.endpoint = undefined;
 try {
   module.exports = require('../dist/endpoint.js');
 } catch (error) {
-  // `dist` is checked only after a failure: a bundled application contains the code, but has no such folder.
+  // Check for `dist` only after a failure, because a bundled application contains the code but not the folder.
   require('./built.cjs');
   throw error;
 }

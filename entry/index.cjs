@@ -1,5 +1,5 @@
-// An `import { … }` fails unless Node finds these names in the source. They let it run as far as built.cjs, which
-// explains what is wrong.
+// A named import fails unless Node finds these names in the source. Declaring them lets the import reach built.cjs,
+// which explains the problem.
 exports.addFailoverStacks = exports.defineConfig = undefined;
 exports.GlobalDatastoreFailover = exports.GlobalDatastoreTakeover = exports.GlobalDatastoreWitness = undefined;
 require('./built.cjs');
