@@ -55,8 +55,7 @@ export const alarms: Readonly<Record<string, Advice>> = {
 };
 
 /** The chapter on alarms says once that they cannot tell who can write, and which command can. */
-const sameForAllAlarms =
-  /Whether clients (of \S+ )?can write is not known here\.| (?:To see [^.]*, run|Run): gdf [^.]*\./g;
+const sameForAllAlarms = /Unknown whether clients (of \S+ )?can write\.| (?:To see [^.]*, run|Run): gdf [^.]*\./g;
 
 const errorSource = readFileSync(path.join(import.meta.dirname, '../functions/contract/errors.ts'), 'utf8');
 
@@ -83,7 +82,7 @@ const guardOf = (name: string): string | undefined => {
   if (guard === undefined) return undefined;
   const { otherwise, losesData } = guardTable[guard];
   const sentences = [
-    ...(appliesTo(guard, 'manual') ? [] : ['A failover that you start ignores this guard.']),
+    ...(appliesTo(guard, 'manual') ? [] : ['Manual failovers ignore this guard.']),
     ...consequences[otherwise],
     ...(losesData ? ['A second person must approve an override.'] : []),
   ];
@@ -92,8 +91,8 @@ const guardOf = (name: string): string | undefined => {
 
 const consequences = {
   hold: [],
-  ask: ['An automatic run asks for approval.'],
-  'ask where the policy asks people': ['Under `approve`, an automatic run asks for approval.'],
+  ask: ['An automatic run requests approval.'],
+  'ask where the policy asks people': ['Under `approve`, an automatic run requests approval.'],
 } as const;
 
 const writers = { what: whatOf, do: todoOf, guard: guardOf };
@@ -143,7 +142,7 @@ const wakesTable = (): string => {
       const waking = members.filter((problem) => Number.isFinite(ms) && wakes(problem));
       return `| ${delayText(ms)} | ${cell(waking)} | ${cell(members.filter((each) => !waking.includes(each)))} |`;
     });
-  return ['| paged | wakes you | wakes nobody |', '|---|---|---|', ...rows].join('\n');
+  return ['| paged | opens an incident | does not open an incident |', '|---|---|---|', ...rows].join('\n');
 };
 
 const delayText = (ms: number): string => {
