@@ -17,7 +17,7 @@ option. [Operations](operations.md) describes each task, and \`gdf <command> --h
 `;
 
 const conventions = `**[The configuration](configuration.md)** is \`failover.config.ts\`, \`.js\` or \`.json\` in the current folder, or the file that you specify with \`--config\`. gdf reads all three formats on Node 20 and later. JSON files can contain comments. Use \`--deployment\` to select one of
-[several deployments](deployments.md#choose-one-in-gdf).
+[several deployments](deployments.md#select-a-deployment-in-gdf).
 
 **Results** go to standard output, and everything else goes to standard error. On a terminal, gdf wraps lines and tables to fit, but never splits a command, an ARN or a host name. Piped output is not wrapped. Colours are used only on a terminal, and you can turn them off with \`NO_COLOR\`. Use \`--json\` in scripts, because the text output may change.
 

@@ -25,7 +25,7 @@ const revertRow = async (): Promise<Row> => {
         return Number(find()?.at);
       };
       await failOver(stage);
-      await paged('its ECS services follow');
+      await paged('ECS services have the new endpoint');
       await stage.advance(stage.random() * minute);
       const revertedAt = now();
       ecs.revert(standby, see.host(stage.primary));

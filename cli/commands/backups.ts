@@ -5,7 +5,7 @@ export const backups = command('backups', {
   about:
     'Lists the backups in both Regions, most recent first, with their snapshot time, key count, size, and the Regions that have a complete copy. The list explains why a backup is suspect and marks the backup that a restore would use.',
   failsIf: 'a Region could not be read',
-  task: 'backups.md#see-the-backups',
+  task: 'backups.md#list-the-backups',
   examples: ['gdf backups', 'gdf backups catalog --json'],
 })
   .argument('[cache]', 'show only this cache')

@@ -6,7 +6,7 @@ export const evacuate = command('evacuate', {
   about:
     'Performs a dry run for each datastore and shows the results in a table. After you type the Region name to confirm, gdf switches over the first datastore, and then the rest five at a time. If any dry run is blocked, nothing starts. If a switchover is not lossless, no further switchovers start.\n\nWith --failover, gdf starts one failover per second. It skips datastores that a guard would block or that already have a run in progress.\n\nNothing is rolled back. To resume an evacuation, run the same command again.',
   failsIf: 'a primary is still in the Region, or if gdf could not confirm that its clients can write',
-  task: 'operations.md#leave-a-region',
+  task: 'operations.md#evacuate-a-region',
   examples: [
     'gdf evacuate us-east-1 --dry-run',
     "gdf evacuate us-east-1 --reason 'network maintenance'",

@@ -5,7 +5,7 @@ export const gameDay = command('game-day', {
   about:
     'Tests the alarms, moves the primary to another Region, moves it back, and then checks the result against the criteria in the configuration. Writes pause twice, once during each promotion.\n\nWith --outage, writes pause in both Regions until a real failover moves the primary, with real health checks, pages and approval. gdf shows the approval request (unless you specify --yes) and acknowledges the failover.',
   failsIf: 'the game day does not pass',
-  task: 'operations.md#hold-a-game-day',
+  task: 'operations.md#run-a-game-day',
   examples: [
     'gdf game-day sessions --dry-run',
     "gdf game-day sessions --soak 5 --reason 'May game day'",

@@ -4,7 +4,7 @@ export const report = command('report', {
   summary: 'write an HTML report of a run',
   about:
     'Writes a self-contained HTML file that shows what the run did, why, and what was lost. The file contains the account ID, host names, and the names and reasons that operators entered, so review it before you share it. With --json, gdf prints the data instead. The report lists any Region that did not respond.',
-  task: 'operations.md#write-a-report',
+  task: 'operations.md#generate-a-report',
   examples: ['gdf report sessions', 'gdf report sessions --run sessions-20261222T201120994Z --to incident.html'],
 })
   .argument('[datastore]', 'optional if there is only one')

@@ -4,7 +4,7 @@ export const switchover = command('switchover', {
   summary: 'move a healthy primary without losing writes',
   about:
     'Shows a dry run first, including how long writes would pause. After you type the datastore name to confirm, gdf starts the run and shows its progress. If a guard blocks the run, nothing changes.',
-  task: 'operations.md#move-the-primary-on-purpose',
+  task: 'operations.md#perform-a-switchover',
   examples: [
     'gdf switchover sessions',
     "gdf switchover sessions --region us-east-1 --reason 'failback after the outage'",

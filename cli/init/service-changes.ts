@@ -67,7 +67,9 @@ const changeOf = (
           `${variable} references a specific parameter version, or a parameter in another Region or account. Replace its entry.`,
       ),
       ...(forLogin.length > 0
-        ? [`Sign each IAM token with ${forLogin.map(({ name }) => name).join(' and ')}: see docs/clients.md#the-login`]
+        ? [
+            `Sign each IAM token with ${forLogin.map(({ name }) => name).join(' and ')}: see docs/clients.md#authentication`,
+          ]
         : []),
     ],
   };

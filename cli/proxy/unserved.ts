@@ -10,7 +10,7 @@ export const whyUnserved = ({ datastores, backups = {} }: Config, name: string):
   const { access, announcePrimary, clusterMode } = datastores[name] ?? {};
   if (clusterMode) return onClusterMode(name);
   if (typeof access?.auth === 'object' && 'iam' in access.auth)
-    return `datastores.${name}.access.auth: an IAM token is valid for only one member, so it does not work through a proxy: use a password, restart your service (docs/restart.md), or sign a token for each member (docs/clients.md#the-login)`;
+    return `datastores.${name}.access.auth: an IAM token is valid for only one member, so it does not work through a proxy: use a password, restart your service (docs/restart.md), or sign a token for each member (docs/clients.md#authentication)`;
   if (!announcePrimary)
     return `datastores.${name}: the proxy relies on the key that identifies the primary: set announcePrimary: true and deploy`;
   return undefined;

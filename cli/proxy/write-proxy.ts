@@ -60,7 +60,7 @@ const onPaths = ({ network }: Datastore): readonly string[] => {
   const alone = Object.entries(network).flatMap(([region, { reachesOthers }]) => (reachesOthers ? [] : [region]));
   if (alone.length === 0) return [];
   return [
-    `The configuration does not set reachesOthers in ${alone.join(' and ')}. A proxy follows a failover only if it can reach the new primary: docs/proxy.md#without-a-path-between-the-vpcs`,
+    `The configuration does not set reachesOthers in ${alone.join(' and ')}. A proxy follows a failover only if it can reach the new primary: docs/proxy.md#without-connectivity-between-the-vpcs`,
   ];
 };
 

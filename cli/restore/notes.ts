@@ -58,15 +58,16 @@ export const notesOf = (
 
 /**
  * A report's notes are plain text, worded by the release that runs in the Region. The routine notes are therefore
- * listed here and all others are shown, so a change in wording can add a line but never hide a warning.
+ * listed here and all others are shown, so a change in wording can add a line but never hide a warning. Where a
+ * pattern has two wordings, the second is that of 0.5.0.
  */
 const routine: readonly RegExp[] = [
-  /^The backup \S+ has the data of [^.]+\.$/,
-  /^It lacks all later writes\. Keys that were deleted later come back(, so finished jobs run again)?\.$/,
-  /^The backup has \d+ keys, of which none expires\.$/,
-  /^\d+ keys of the backup have a TTL, so /,
+  /^The backup \S+ (contains data as of|has the data of) [^.]+\.$/,
+  /^(All later writes are missing|It lacks all later writes)\. Keys that were deleted later come back(, so \w+ jobs run again)?\.$/,
+  /^The backup has \d+ keys, (none of which have a TTL|of which none expires)\.$/,
+  /^\d+ keys (in|of) the backup have a TTL, so /,
   /^The node type of the restored cluster is \S+$/,
-  /^Other backups here: /,
+  /^Other backups (in this Region|here): /,
   /^To start without data instead, /,
   /^The cluster gets the settings of the backup \S+$/,
   /^A restore test passed /,

@@ -102,7 +102,7 @@ export const detailAsAdvice = ({ reason, detail }: Pick<Obstacle, 'reason' | 'de
 
 /** Formats a problem for a dry run or `gdf ready`. */
 export const describeFinding = (problem: Obstacle): Advice => {
-  const level = isBlocking(problem) ? 'Would stop a failover' : 'Fix before the next failover';
+  const level = isBlocking(problem) ? 'Would block a failover' : 'Fix before the next failover';
   // A Region on a newer release may report problems that this release does not know.
   const todo = reasonOf(problem.reason) === 'ReconcileFailed' ? '' : advice`. ${rowOf(problem).todo}`;
   return advice`${level}: ${problem.reason}: ${detailAsAdvice(problem)}${todo}`;

@@ -23,7 +23,7 @@ export const loginFindings = (observation: Observation, known: readonly Obstacle
   const { here, touch } = observation;
   const primary = publishedHere(observation)?.primaryRegion;
   if (doLoginsDiffer(observation))
-    return [{ reason: 'LoginsDiffer', detail: `the cache in ${primary} ${refusesLogin} accepted in ${here}` }];
+    return [{ reason: 'LoginsDiffer', detail: `the cache in ${primary} ${refusesLogin} that work in ${here}` }];
   const isOver = primary === here ? doAllAnswer(observation) : valueIfAnswered(touch)?.remote?.wrote;
   return isOver ? [] : known.filter(({ reason }) => reason === 'LoginsDiffer');
 };

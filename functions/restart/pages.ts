@@ -139,7 +139,7 @@ const followNews = (subject: Subject): Pick<Page, 'headline' | 'summary' | 'todo
     ? ' A task definition also has a hard-coded host (see below).'
     : '';
   return {
-    headline: `its ECS services follow${noPathTo === undefined ? '' : ', but may lack a path'}`,
+    headline: `ECS services have the new endpoint${noPathTo === undefined ? '' : ', but may not reach it'}`,
     summary: `${these} have picked up the new endpoint, and no old tasks remain.${but}`,
     todo: `Check that your application can write. ${others}`,
   };

@@ -99,7 +99,7 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a loss of keys while the cache refuses our login',
-    place: 'docs/backups.md#backups-in-doubt',
+    place: 'docs/backups.md#suspect-backups',
     words: 'A loss that no check sees raises no doubt',
     kinds: /^cache, data is kept: a restore brings a loss that nobody accepted/,
     applies: (story, at) => {
@@ -177,7 +177,7 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a loss of keys while no check runs',
-    place: 'docs/backups.md#backups-in-doubt',
+    place: 'docs/backups.md#suspect-backups',
     words: 'or `WatchCaches` does not run',
     kinds: /^cache, data is kept: a restore brings a loss that nobody accepted/,
     applies: (story, at) => {
@@ -188,7 +188,7 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'expiry while INFO is forbidden',
-    place: 'docs/backups.md#backups-in-doubt',
+    place: 'docs/backups.md#suspect-backups',
     words: 'If our user may not run `INFO`',
     kinds: /^cache, true: a loss or a doubt, and nothing is lost/,
     applies: (story, at) =>
@@ -536,7 +536,7 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a promotion that ElastiCache does not finish',
-    place: 'docs/never-run.md#what-only-an-outage-shows',
+    place: 'docs/never-run.md#what-only-a-real-outage-can-show',
     words: 'whether a promotion works while the primary Region is lost',
     kinds: /^advice works: gdf (approve|failover) does not end the outage/,
     applies: (story, at) =>

@@ -11,8 +11,10 @@ export const notesOn = (manifest: Manifest, { now, test, request, found }: Resto
   const { backup, dataFrom, doubt } = manifest;
   const ageMs = now.getTime() - Date.parse(dataFrom);
   return [
-    `The backup ${backup} has the data of ${dateOf(dataFrom)} (${durationOf(ageMs)} old${request.dryRun ? '' : ' when the run began'}).`,
-    ...(test ? [] : ['It lacks all later writes. Keys that were deleted later come back, so finished jobs run again.']),
+    `The backup ${backup} contains data as of ${dateOf(dataFrom)} (${durationOf(ageMs)} old${request.dryRun ? '' : ' when the run began'}).`,
+    ...(test
+      ? []
+      : ['All later writes are missing. Keys that were deleted later come back, so completed jobs run again.']),
     keysNote(manifest, ageMs),
     ...(!test && found.some((each) => hasShrunkSince(manifest, each)) ? drainedQueueLines(request.cache) : []),
     ...(doubt === undefined ? [] : [`The backup is suspect: ${doubt}.`]),
@@ -38,10 +40,10 @@ const keysNote = (manifest: Manifest, ageMs: number): string => {
   const bound = boundAt(manifest, ageMs);
   if (keys === undefined) return 'The keys in the backup were not counted.';
   if (!bound) return `The backup has ${keys} keys, but it is unknown how many have expired.`;
-  if (expiring === 0) return `The backup has ${keys} keys, of which none expires.`;
+  if (expiring === 0) return `The backup has ${keys} keys, none of which have a TTL.`;
   if (bound.atMost === keys)
-    return `${expiring} keys of the backup have a TTL, so some of its ${keys} keys may have expired.`;
+    return `${expiring} keys in the backup have a TTL, so some of its ${keys} keys may have expired.`;
   return isMostlyExpired(bound)
     ? `Most keys in the backup have expired, so a restore brings back ${boundText(bound)}.`
-    : `${expiring} keys of the backup have a TTL, so a restore brings back ${boundText(bound)}.`;
+    : `${expiring} keys in the backup have a TTL, so a restore brings back ${boundText(bound)}.`;
 };

@@ -53,6 +53,6 @@ export const notesOnEmpty = (settingsFrom: string, since: string | undefined): r
   `The cluster gets the settings of the backup ${settingsFrom}.`,
 ];
 
-export const emptyLine = 'The cluster starts empty. No key of the old cluster comes back.';
+export const emptyLine = "The cluster starts empty. None of the old cluster's keys are restored.";
 
 export const toStartEmpty = 'To start without data instead, add --empty ("empty": true).';

@@ -148,7 +148,7 @@ const notesOnChoice = (
   const newer = request.backup === undefined ? whyNoNewer(found, backup) : undefined;
   return [
     ...(isUnproven && !test ? [`${unprovenLine(request.cache)}.`] : []),
-    ...(request.dryRun && others.length > 0 ? [`Other backups here: ${others.join(', ')}.`] : []),
+    ...(request.dryRun && others.length > 0 ? [`Other backups in this Region: ${others.join(', ')}.`] : []),
     ...(request.test && (request.backup ?? request.nodeType) ? [notCounted] : []),
     ...(newer === undefined ? [] : [`Newer backups were skipped: ${newer}.`]),
   ];
