@@ -83,7 +83,7 @@ const routine: readonly RegExp[] = [
  */
 const perCacheNotes: readonly (readonly [start: string, general: Advice])[] = [
   [
-    'These ECS services get a new host',
+    'These ECS services need a restart',
     'Their ECS services must be restarted to pick up the new endpoint, which takes several minutes.',
   ],
   ['The older cluster ', 'Their older clusters are left unchanged, and those keys are not included in the move.'],

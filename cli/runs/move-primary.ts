@@ -98,7 +98,7 @@ const detailOf = ({ kind, state, payload }: Step, flags: string): string | undef
     case 'UpdateDns':
       return dnsLines[knownParts(DnsUpdated, payload)?.outcome ?? 'not-configured'];
     case 'VerifyCutover':
-      return 'a test write through the published endpoint passed';
+      return 'a test write through the published endpoint succeeded';
     default:
       return undefined;
   }

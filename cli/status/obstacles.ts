@@ -30,5 +30,5 @@ export const cutLink = (
   // test the primary.
   if (valueIfAnswered(reading.published)?.primaryRegion === reading.region) return [];
   const since = lastMovedAt(probe) || probe.badSince;
-  return [{ reason: 'ReplicationStopped', detail: `no data has been replicated for ${durationOf(now - since)}` }];
+  return [{ reason: 'ReplicationStopped', detail: `no data has arrived for ${durationOf(now - since)}` }];
 };

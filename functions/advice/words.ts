@@ -99,7 +99,7 @@ const words: { readonly [Code in Task]: (step: Step<Code>) => Advice } = {
     `Reconcile in ${region} has not run its checks for two hours. Check that its schedule is enabled.`,
   Resume: ({ region }) => `The automation switch is restricting automation in ${region}.`,
   EndCooldown: ({ until }) =>
-    `The cooldown lasts until ${timeOf(until)}. Until then, you will be paged for another outage, but you must start the failover yourself.`,
+    `The cooldown lasts until ${timeOf(until)}. Until then, a new outage will page you but requires a manual failover.`,
 
   AwaitOtherRun: () => 'Wait for the other run, which is named below. If it requests approval, approve or decline it.',
   SeeStatus: () =>

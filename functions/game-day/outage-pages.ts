@@ -125,9 +125,9 @@ const withoutMove = (outage: OutageReport, { day, movedAway }: GameDayState): Pa
 const clientsAfter = (end: OutageEnd, { isServed, away }: { isServed: boolean; away: string }): Verdict => {
   if (end === 'NotPublished')
     return { state: 'unknown', detail: 'the promotion has not finished, and writes to the old primary may be lost' };
-  if (!isServed) return { state: 'unknown', detail: 'no test write passed at the end' };
+  if (!isServed) return { state: 'unknown', detail: 'no test write succeeded at the end' };
   const through = promotions.includes(end) ? ` through the parameter in ${away}` : '';
-  return { state: 'served', detail: `a test write${through} passed at the end` };
+  return { state: 'served', detail: `a test write${through} succeeded at the end` };
 };
 
 /** The warning for a game day that failed or was stopped while it was pausing writes. */

@@ -102,7 +102,7 @@ const byData = (signs: Signs): Availability | undefined => {
   const isStopped = data?.verdict === 'stopped';
   const isCutOff = write?.outcome === 'cutOff';
   const isDark = api === 'dark' || api === 'darkHere';
-  const cause = isCutOff || isDark ? `${here} gets no response from ${primary}` : alarmed;
+  const cause = isCutOff || isDark ? `${here} cannot reach ${primary}` : alarmed;
   const gone = { state: 'unserved', detail: data ? `${cause}, and ${data.detail}` : cause } as const;
   // From this Region, a network partition looks the same as a failed primary. Only an outside observer can tell them
   // apart.
@@ -135,7 +135,7 @@ const whatWasSeen = (signs: Signs): string => {
   const { here, primary, write, data, api } = signs;
   if (write?.outcome === 'passedThere') return `${write.detail}, but ${alarmed}`;
   const isDark = api === 'dark' || api === 'darkHere';
-  const first = write?.detail ?? (isDark ? `${here} gets no response from ${primary}` : undefined);
+  const first = write?.detail ?? (isDark ? `${here} cannot reach ${primary}` : undefined);
   if (first === undefined) return data?.detail ?? `nothing is known about ${primary}`;
   return data ? `${first}, and ${data.detail}` : first;
 };

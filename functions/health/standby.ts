@@ -31,7 +31,7 @@ export const noStandby = (observation: Observation): string | undefined => {
   const { here } = observation;
   const away = standbysAway(observation);
   return isAlone(observation) && away.length > 0
-    ? `${here} gets no response from ElastiCache in ${away.join(' and ')}`
+    ? `${here} cannot reach ElastiCache in ${away.join(' and ')}`
     : undefined;
 };
 

@@ -192,7 +192,7 @@ const absentRegions = ({ observation, assessed }: Planned): Problem[] => {
   // While `NoStandby` is active, individual Regions are not paged. They stay in the list so that they are not reported
   // as resolved.
   const single = (groups.size > 2 ? standbysAway(observation) : []).map((of): Problem => {
-    const detail = `${here} is getting no response from ElastiCache in ${of}`;
+    const detail = `${here} cannot reach ElastiCache in ${of}`;
     return { reason: 'StandbyAway', of, detail, ...(alone.length > 0 && { isMuted: true }) };
   });
   return [...alone, ...single];

@@ -160,7 +160,7 @@ export const overPage = ({ cache, region }: Subject, names: readonly string[], r
 const troubleOf = (name: string): Trouble => `DIFFERENCE/${name}`;
 
 const hostLine = ({ note, cache }: Subject): string =>
-  `This Region publishes ${hostIn(note, cache)?.address ?? 'no host yet'}.`;
+  `Published endpoint in this Region: ${hostIn(note, cache)?.address ?? 'none yet'}.`;
 
 const moveOf = ({ region, noPathTo }: Subject): Page['move'] =>
   noPathTo === undefined ? undefined : { stage: 'past', from: region, to: noPathTo };

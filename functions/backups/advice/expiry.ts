@@ -6,7 +6,9 @@ import { type Bound, boundAt, isMostlyExpired } from '../contents.ts';
 
 /** The percentage is rounded up, so that it remains an upper bound. */
 export const boundText = ({ atMost, keys }: Bound): string =>
-  `at most ${atMost} ${atMost === 1 ? 'key' : 'keys'}${atMost < keys ? ` of ${keys} (${Math.ceil((100 * atMost) / keys)} %)` : ''}`;
+  atMost < keys
+    ? `at most ${atMost} of ${keys} keys (${Math.ceil((100 * atMost) / keys)} %)`
+    : `at most ${atMost} ${atMost === 1 ? 'key' : 'keys'}`;
 
 interface Schedule {
   readonly every: string;
@@ -22,7 +24,7 @@ export const expiryWarning = (contents: Contents | undefined, { every, isCopy }:
   const bound = contents && boundAt(contents, intervalMs(every));
   if (!bound || !isMostlyExpired(bound)) return [];
   return [
-    `Most keys expire between backups (every: '${every}'). Just before the next backup, a restore brings back ${boundText(bound)}.`,
+    `Most keys expire between backups (every: '${every}'). Just before the next backup, a restore recovers ${boundText(bound)}.`,
     remedyFor(Number(contents.averageTtlMs), isCopy),
   ];
 };

@@ -32,7 +32,7 @@ export const runLine = ({ region, startedAt }: RestoreExecution): string =>
   `A restore has been running in ${region} since ${timeOf(startedAt)}.`;
 
 export const cutLinkLine = (here: Region, there: Region): string =>
-  `${here} cannot distinguish a network partition from the loss of ${there}. The cache may still be serving clients.`;
+  `${here} cannot distinguish a network partition from an outage of ${there}. The cache may still be serving clients.`;
 
 export const adoptionLine = (id: string): Advice =>
   advice`To keep ${id} in production, import it into Terraform or CloudFormation: ${runbookSection('Keep a restored cluster')}`;

@@ -48,7 +48,7 @@ export const regionDownPage = (pair: RegionPair, { incident, caches, now }: Regi
     kind: 'began',
     caches: caches.map(({ name }) => name),
     headline: `${here} cannot reach ${there}`,
-    clients: { state: 'unknown', isLikelyDown: true, detail: `${here} is getting no response from ${there}` },
+    clients: { state: 'unknown', isLikelyDown: true, detail: `${here} cannot reach ${there}` },
     todo: advice`To see the next step for each cache, run: ${gdf('status')}`,
     facts: [
       stating('MayBeCutLink', `If this is a network partition, the caches may still be serving clients in ${there}.`),
@@ -117,7 +117,7 @@ const rowOf = (cache: ListedCache, at: { readonly here: Region; readonly now: Da
   const { name, step } = cache;
   if (step === 'AwaitRun') return `${name}: a restore is in progress.`;
   const age = `${name}: ${backupAge(cache, at)}.`;
-  return isRestorable(cache) ? age : advice`${age} Another step is required first: ${gdfCommand('status', name)}`;
+  return isRestorable(cache) ? age : advice`${age} Action is required before a restore: ${gdfCommand('status', name)}`;
 };
 
 const backupAge = ({ backup }: ListedCache, { here, now }: { readonly here: Region; readonly now: Date }): string => {
@@ -125,7 +125,7 @@ const backupAge = ({ backup }: ListedCache, { here, now }: { readonly here: Regi
   if (!backup.value) return `there is no good backup in ${here}`;
   const ageMs = now.getTime() - Date.parse(backup.value.dataFrom);
   const bound = boundAt(backup.value, ageMs);
-  const left = bound && isMostlyExpired(bound) ? `, and would bring back ${boundText(bound)}` : '';
+  const left = bound && isMostlyExpired(bound) ? `, and would recover ${boundText(bound)}` : '';
   return `the backup is ${durationOf(ageMs)} old${left}`;
 };
 

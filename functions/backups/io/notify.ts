@@ -136,7 +136,7 @@ export const pageWithoutParameter = async (
   const there = refugeOf(cache, here);
   if (published.get(there)?.outcome !== 'dark') return;
   const isRegionSilent = (await ports.topology.readMember(there, groupIdIn(cache, there))).outcome === 'dark';
-  const detail = `${here} has no parameter and is getting no response from ${there}`;
+  const detail = `${here} has no parameter and cannot reach ${there}`;
   const availability = { state: 'unknown', detail, isRegionSilent, isLoginRefused: false } as const;
   await pageAvailability(ports, watched, { availability, inUse: firstIn(cache, there), own: firstIn(cache, here) });
 };

@@ -44,6 +44,6 @@ const keysNote = (manifest: Manifest, ageMs: number): string => {
   if (bound.atMost === keys)
     return `${expiring} keys in the backup have a TTL, so some of its ${keys} keys may have expired.`;
   return isMostlyExpired(bound)
-    ? `Most keys in the backup have expired, so a restore brings back ${boundText(bound)}.`
-    : `${expiring} keys in the backup have a TTL, so a restore brings back ${boundText(bound)}.`;
+    ? `Most keys in the backup have expired, so a restore recovers ${boundText(bound)}.`
+    : `${expiring} keys in the backup have a TTL, so a restore recovers ${boundText(bound)}.`;
 };

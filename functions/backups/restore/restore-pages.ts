@@ -222,7 +222,7 @@ const verdictOf = (result: Result): Pick<Page, 'clients' | 'summary'> => {
 };
 
 const afterMove = ({ region, replicationGroupId: id, degraded, configured }: Result): Verdict => {
-  const clients = { state: 'served', detail: `a test write to ${id} in ${region} passed` } as const;
+  const clients = { state: 'served', detail: `a test write to ${id} in ${region} succeeded` } as const;
   if (degraded.length === 0) return clients;
   const name = configured && configured.dns !== 'none' ? configured.dns.record : 'the DNS record';
   const why = 'the DNS record could not be changed';
@@ -238,14 +238,14 @@ const withoutMove = ({ outcome, region, servedBy, error, dns, inUse }: Result): 
     };
   if (outcome === 'failed')
     return servedBy === undefined
-      ? { state: 'unknown', detail: 'no test write passed when the run began' }
+      ? { state: 'unknown', detail: 'no test write succeeded when the run began' }
       : { state: 'earlier', when: 'When the run began', writer: servedBy, dns };
   if (servedBy !== undefined) {
-    const detail = `a test write to ${placeOf({ region: servedBy, id: inUse?.id })} passed`;
+    const detail = `a test write to ${placeOf({ region: servedBy, id: inUse?.id })} succeeded`;
     return { state: 'served', detail, writer: servedBy, dns };
   }
   const isDown = inUse?.condition === 'dead' || inUse?.condition === 'refusing';
-  return { state: isDown ? 'unserved' : 'unknown', detail: inUse?.detail ?? 'no test write passed' };
+  return { state: isDown ? 'unserved' : 'unknown', detail: inUse?.detail ?? 'no test write succeeded' };
 };
 
 const todoOf = (result: Result): Advice | undefined => {

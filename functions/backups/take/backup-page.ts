@@ -13,7 +13,7 @@ export const backupPage = (report: BackupReport, execution: string, written?: Wr
     kind: 'backup',
     datastore: cache,
     region,
-    headline: outcome,
+    headline: isDoubtful ? 'suspect' : outcome,
     execution,
     about: ['Backups'],
     // A backup that fails on every scheduled run is a single problem.
@@ -27,7 +27,7 @@ export const backupPage = (report: BackupReport, execution: string, written?: Wr
         : 'Find out why older backups could not be deleted.',
     facts: isDoubtful
       ? [
-          `${backup} is complete, but ${reason}.`,
+          `${backup} is complete but suspect: ${reason}.`,
           'Until you accept the current contents of the cache, a restore will use an older backup. The backup-age alarm will fire when that backup is too old.',
           // A non-urgent suspect backup follows a key loss or a cutover, so a drained queue does not explain it.
           ...(written?.isQuiet ? [] : drainedQueueLines(cache)),

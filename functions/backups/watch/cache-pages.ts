@@ -139,7 +139,7 @@ export const recordFollowsPage = ({ name, here, record, from, endpoint }: Follow
   about: ['Restore a cache'],
   clients: {
     state: 'served',
-    detail: `a test write to ${here} passed`,
+    detail: `a test write to ${here} succeeded`,
     groups: [{ kind: 'dns', name: record, state: 'following' }],
   },
   move: { stage: 'past', to: here },
@@ -214,7 +214,7 @@ export const cacheUnconfirmedPage = ({
       : `Find out why ${doubted.parameter.primaryRegion} does not confirm the parameter.`,
     facts: [
       `Not confirmed: ${doubtOf(doubted)}.`,
-      ...(isServedHere ? [`A test write through the parameter in ${here} passed.`] : []),
+      ...(isServedHere ? [`A test write through the parameter in ${here} succeeded.`] : []),
       isForPeople
         ? `Check CloudTrail (PutParameter) to see who wrote ${names.endpointParameter(name)} in ${doubted.region}. Alternatively, the Regions may have different configurations.`
         : `${here} will copy the parameter once it is confirmed.`,

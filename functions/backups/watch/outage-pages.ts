@@ -59,7 +59,7 @@ const backupLine = ({ name, here, backup, now }: CacheOutageSeen): Advice => {
   if (!backup.value) return advice`There is no good backup in ${here}. To list all backups, run: ${list}`;
   const ageMs = now.getTime() - Date.parse(backup.value.dataFrom);
   const bound = boundAt(backup.value, ageMs);
-  const left = bound ? ` A restore would bring back ${boundText(bound)}.` : '';
+  const left = bound ? ` A restore would recover ${boundText(bound)}.` : '';
   return `The last good backup is ${durationOf(ageMs)} old.${left} To start without data instead, add --empty.`;
 };
 

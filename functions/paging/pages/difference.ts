@@ -113,7 +113,7 @@ export const finishedPage = (
         : [
             stating(
               'LossOpen',
-              `An unknown number of acknowledged writes may be lost, if they had not replicated from ${from}.`,
+              `Acknowledged writes that had not replicated from ${from} may be lost. The number is unknown.`,
             ),
             ignoreQuestion,
           ]),

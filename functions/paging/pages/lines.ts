@@ -19,7 +19,7 @@ import { statedTime } from './figures.ts';
 /** The availability of a Region that was just published, after a test write passed on every shard. */
 export const servedBy = (region: Region, dns?: DnsClients): Availability => ({
   state: 'served',
-  detail: `${region} is the primary, and a test write passed`,
+  detail: `${region} is the primary, and a test write succeeded`,
   writer: region,
   dns,
 });
@@ -176,7 +176,7 @@ export const refusalIn = (evidence: Evidence | undefined): string | undefined =>
 /** The data loss statement for a promotion that no run measured, such as one made in the console. */
 export const unknownLoss: Advice = stating(
   'LossOpen',
-  'An unknown number of acknowledged writes may be lost, if they had not replicated from the old primary.',
+  'Acknowledged writes that had not replicated from the old primary may be lost. The number is unknown.',
 );
 
 /** The steps to rebuild the Global Datastore after a separation. */

@@ -200,7 +200,8 @@ const availabilityAfter = (facts: HelpPageInput): Availability => {
   }
   const detail = `${region} is the primary but ${error.Error === 'PrimaryTakesNoWrites' ? 'does not accept writes' : 'was not published, because it has lost its keys'}`;
   // If this run did not promote the primary, the orchestrator's functions may simply be unable to reach it.
-  if (isAdoption(noted)) return { state: 'unknown', detail: `${region} is the primary, but no test write has passed` };
+  if (isAdoption(noted))
+    return { state: 'unknown', detail: `${region} is the primary, but no test write has succeeded` };
   // An old primary that was still available keeps accepting writes until it is demoted.
   return state.assessment && whoCanWrite(signsOf(state.assessment.evidence)).state === 'unserved'
     ? { state: 'unserved', detail }

@@ -201,7 +201,7 @@ const whatWasDone = (outcome: Outcome, state: RunState): Pick<Page, 'facts' | 'd
     ),
   ],
   details: [
-    ...(outcome.epoch ? [`Published with epoch ${formatEpoch(outcome.epoch)}.`] : []),
+    ...(outcome.epoch ? [`The endpoint was published with epoch ${formatEpoch(outcome.epoch)}.`] : []),
     ...(outcome.outcome === 'separated' ? rebuildLines(outcome) : []),
   ],
 });
@@ -398,7 +398,7 @@ const figures = (result: Outcome, state: RunState): Advice[] => {
     waitLine(result, wasServed(state.assessment?.evidence) ? 'at most' : 'about'),
     rpoBoundMs === undefined
       ? stating('LossOpen', 'An unknown number of acknowledged writes may be lost.')
-      : advice`About the last ${statedSeconds('LostLastMs', rpoBoundMs)} of writes that the old primary acknowledged may be lost.`,
+      : advice`About ${statedSeconds('LostLastMs', rpoBoundMs)} of acknowledged writes may be lost.`,
     ...arrivedLines(region, recoveryPoint),
     // The old primary is unaware of a separation and keeps acting as a primary.
     ...(outcome === 'separated'

@@ -74,7 +74,7 @@ const standbys = ({ observation }: ReadinessInput): readonly Finding[] => {
   const detail = noStandby(observation);
   if (detail !== undefined) return finding('NoStandby', detail);
   return standbysAway(observation).flatMap((region) =>
-    finding('StandbyAway', `${observation.here} is getting no response from ElastiCache in ${region}`),
+    finding('StandbyAway', `${observation.here} cannot reach ElastiCache in ${region}`),
   );
 };
 
