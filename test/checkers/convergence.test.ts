@@ -59,7 +59,7 @@ test.each<[string, Partial<View>]>([
   [`:6379, not rediss://${host}:6379`, differs(east, { published: value(2, { tls: true }) })],
   ['/address of us-east-1 says nothing', differs(east, { parameter: () => undefined })],
   ['a run still holds the lock', differs(east, { journal: { epoch: undefined, lockedBy: 'a run' } })],
-  ['the journal of us-west-2 is at epoch 3', differs(west, ahead)],
+  ['the journal in us-west-2 is at epoch 3', differs(west, ahead)],
   ['a task in us-east-1 has old', differs(east, { taskHosts: [host, 'old'] })],
   ['the DNS record leads to old', { dns: { target: 'old', epoch: epoch(2) } }],
   ['the TXT record has epoch none', { dns: { target: host, epoch: undefined } }],

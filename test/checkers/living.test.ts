@@ -138,7 +138,13 @@ refuses([
   ['L7', 'a run that does not report the old DNS record', asIfWell, 'its run closed as if all was well'],
   ['L7', 'a run that fails', closes('RecordBusy'), 'its run failed for that: RecordBusy'],
   ['L8', 'an outage without a page for 83 minutes', unserved, 'for 83 minutes from 20.0 s nothing', { endedAt }],
-  ['L8', 'the same while the switch is off', [...unserved, turned(10, 'off')], 'nothing was done or said', { endedAt }],
+  [
+    'L8',
+    'the same while the automation switch is off',
+    [...unserved, turned(10, 'off')],
+    'nothing was done or said',
+    { endedAt },
+  ],
   ['L10', 'a name that stays with the lost Region', withoutRoute53, 'at 308.0 s its name did not lead there'],
   ['L9', 'a promotion by people that is ignored', byHand, 'at the end it publishes us-east-1, and nobody was told'],
 ]);

@@ -55,15 +55,10 @@ const afterApproval = (): object => {
   return { events: events.map((event, index) => ({ ...event, id: index + 1 })).toReversed() };
 };
 
-const hint = /To follow it:\s+script\/gdf status sessions --watch .*\n$/;
+const hint = /To watch it:\s+script\/gdf status sessions --watch .*\n$/;
 
 test.each<[when: string, flags: string, screen: object, ends: RegExp]>([
-  [
-    'follows the run on a terminal',
-    '',
-    { COLUMNS: '80' },
-    /\nus-west-2 is the primary of sessions\. The newest writes/,
-  ],
+  ['follows the run on a terminal', '', { COLUMNS: '80' }, /\nus-west-2 is the primary of sessions\. Recent writes/],
   ['does not wait if its output is a pipe', '', {}, hint],
   ['does not wait with --yes', ' --yes', { COLUMNS: '80' }, hint],
   ['does not wait with --json', ' --json', { COLUMNS: '80' }, /"answer": "approved"\n}\n$/],

@@ -79,7 +79,7 @@ test.each([
   [/would not work.*none/s, true, reading({ backup: answered(undefined) })],
   [/not read/, true, reading({ backup: denied })],
   [
-    /cannot write: writes to us-east-1 have failed since 2026-12-22 02:00:00 UTC.*restore the cache/s,
+    /cannot write: writes to us-east-1 have been failing since 2026-12-22 02:00:00 UTC.*restore the cache/s,
     false,
     reading({}, notes({ outage })),
   ],
@@ -90,7 +90,7 @@ test.each([
   [/is not known: the alarm/, false, reading({}, unwatchedSince(hourMs))],
   [/Nothing to do/, true, reading({}, unwatchedSince(minuteMs))],
   [
-    /Clients of \S+ do not reach the cluster in use: the record could not be changed.*RecordNotChanged: .* by hand/s,
+    /Clients of \S+ cannot reach the active cluster: the record could not be changed.*RecordNotChanged: .* by hand/s,
     false,
     reading({}, notes({ differences: ['RecordNotChanged'] })),
   ],
@@ -105,11 +105,11 @@ test.each([
     reading({ ...lost, backup: dark }),
   ],
   [
-    /Clients that read only the parameter of us-east-1 do not reach the cluster in use/,
+    /Clients that read only the parameter in us-east-1 cannot reach the active cluster/,
     false,
     reading({ published: restored().regions[0]?.published }),
   ],
-  [/us-west-2 is in use.*It blocks a restore there/s, true, restored()],
+  [/us-west-2 is in use.*That cluster blocks a restore in the Region/s, true, restored()],
   [
     /cannot write: writes to us-west-2 have failed.*--existing --region us-east-1 --dry-run/s,
     false,
@@ -127,12 +127,12 @@ test.each([
   ],
   [/Wait for the restore.*has been running in us-west-2/, false, { ...reading({}, notes({ outage })), run: aRun }],
   [
-    /restore in us-west-2. Somebody has stopped it.*restore catalog --sandbox --region us-west-2 --backup older/s,
+    /restore in us-west-2. It was stopped manually.*restore catalog --sandbox --region us-west-2 --backup older/s,
     false,
     { ...reading({}, notes({ outage })), stopped: { ...aRun, asked: { backup: 'older' } } },
   ],
   [
-    /restore in us-west-2. Somebody has stopped it.*only if they reach it/s,
+    /restore in us-west-2. It was stopped manually.*only if they reach it/s,
     false,
     { ...reading({}, notes({ outage })), cache: { ...catalog, network: {} }, stopped: aRun },
   ],
@@ -151,7 +151,7 @@ test.each([
 const finding = (reason: string, subject: string) => ({ reason, subject, detail: 'd', todo: 't', since: ago(0) });
 
 test.each([
-  [/nothing was found against a restore \(last full check 5 min ago\)\n.*3 hours old\.\n.*12 min\.$/, true, {}],
+  [/no blockers for a restore \(last full check 5 min ago\)\n.*3 hours old\.\n.*12 min\.$/, true, {}],
   [
     /RestoreUntested: The settings.*\n.*restore catalog --test --sandbox/,
     true,
@@ -194,7 +194,7 @@ test('while ElastiCache creates a cluster, gdf restore says how long it has take
 
 test.each([
   [undefined, undefined],
-  ['arn:aws:lambda:us-west-2:111122223333:function:fill', 'your function has filled the cache'],
+  ['arn:aws:lambda:us-west-2:111122223333:function:fill', 'your function has warmed up the cache'],
 ])('with the warmUp %s, gdf restore says: %s', (warmUp, line) => {
   const payload = { restore: aRestoration({ warmUp }), warm: { isOver: true, since: ago(0) } };
   expect(restoreWorkflow.detailOf({ kind: 'left', state: 'WarmUp', at: now, payload }, '')).toBe(line);
@@ -232,7 +232,7 @@ test('gdf ready advises no test beside a cluster in the way, even if a parameter
   const here = { both, backup: answered(manifest), ...notes({ tests: {} }) };
   const [atHome] = cacheReadiness({ ...reading({ published: dark }, here), cache: withSpare });
   expect(atHome?.findings.map(({ todo }) => todo)).toEqual([
-    expect.stringMatching(/^Change nothing yet/),
+    expect.stringMatching(/^Do not change anything yet/),
     expect.stringMatching(/^A test cannot start/),
   ]);
 });

@@ -18,10 +18,10 @@ test.each<[string | undefined, string, RegionReading, RegionReading?]>([
     reportOf(west, { primaryReachedAt: now - 5000 }),
   ],
   [east, 'it is back while a run asks for a separation', reportOf(east), { ...cutOff, incident: answered(separating) }],
-  [undefined, 'a promotion is under way', reportOf(east), { ...cutOff, incident: answered(takingOver) }],
+  [undefined, 'a promotion is in progress', reportOf(east), { ...cutOff, incident: answered(takingOver) }],
   [undefined, 'its cache died after the check before the last', reportOf(east, movedAt(15_000))],
   [undefined, 'its Probe died with its cache', reportOf(east, { ...movedAt(41_000), lookedAt: now - 41_000 })],
-  [undefined, 'its Region does not answer', { ...reportOf(east), group: dark }],
+  [undefined, 'its Region is not responding', { ...reportOf(east), group: dark }],
   [undefined, 'data arrives, but no write was seen', { ...reportOf(east), probe: dark }, reportOf(west)],
 ])('before an approval, the Region that takes writes is %s if %s', (primary, _, there, here = cutOff) => {
   const found = clientsNow([there, here], { datastore: { ...datastore, profile: 'fast' }, now });

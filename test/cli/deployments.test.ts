@@ -42,7 +42,7 @@ test.each([
 
 test.each([
   [{ deployment: 'other' }, 'failover.config.json is of the deployment shop'],
-  [{ deployment: 'copied' }, 'failover.copied.config.json is of the deployment without a name'],
+  [{ deployment: 'copied' }, 'failover.copied.config.json is of the unnamed deployment'],
   [{ deployment: 'shop', config: 'failover.staging.config.json' }, 'is of the deployment staging'],
 ])('gdf never takes the configuration of another deployment than %j', async (choice, line) => {
   await expect(chosenConfig(choice)).rejects.toThrow(line);
@@ -50,7 +50,7 @@ test.each([
 
 test('without the option, gdf says which deployment it takes, and names the other files', () => {
   expect(deploymentNotice(staging, {})).toEqual([
-    'Only for the deployment staging. This folder also has failover.copied.config.json.',
+    'Using only the deployment staging. This folder also contains failover.copied.config.json.',
   ]);
   expect([deploymentNotice(staging, { deployment: 'staging' }), deploymentNotice(demo, { config: 'mine.ts' })]).toEqual(
     [[], []],
@@ -63,7 +63,7 @@ test('an export names what the last one protected, and it does not', () => {
 
 test('an export does not overwrite that of another deployment', () => {
   refuseOtherDeployment(folder, demo);
-  expect(() => refuseOtherDeployment(folder, staging)).toThrow('has the export of the deployment without a name');
+  expect(() => refuseOtherDeployment(folder, staging)).toThrow('has the export of the unnamed deployment');
 });
 
 test.each(['', 'Staging', 'pre-prod', '1st', 'thirteenchars', 'failover2', 'awsprod', 'ssm'])(
@@ -106,5 +106,5 @@ test.each([
 
 test('gdf init refuses a named datastore that is unknown, or of another deployment', () => {
   expect(() => selected(['tset'])).toThrow('test');
-  expect(() => selected(['test', 'sessions'])).toThrow('sessions belongs to the deployment without a name');
+  expect(() => selected(['test', 'sessions'])).toThrow('sessions belongs to the unnamed deployment');
 });

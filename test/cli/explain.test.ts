@@ -118,7 +118,7 @@ test.each([
 test('only the start of a very long text is read, and the refusal gives its whole length', () => {
   const long = 'x'.repeat(100_000);
   expect(titles(`StandbyDown ${long}`)).toEqual(['StandbyDown']);
-  expect(() => titles(`${long} StandbyDown`)).toThrow(/called 'x{100}… 100012 characters in all'/);
+  expect(() => titles(`${long} StandbyDown`)).toThrow(/called 'x{100}… 100012 characters in total'/);
 });
 
 test('no Markdown is left in any entry, and each of its links leads somewhere', () => {

@@ -105,9 +105,9 @@ test('an export warns if compact is not as in the last one', () => {
     [undefined, false, true].map((compact) => onOtherLayout(folder, { ...config, compact })?.split('.')[0]);
   expect(warnings()).toEqual([undefined, undefined, undefined]);
   write(`layout/${indexFile}`, JSON.stringify({ stacks: [], configuration: {} }));
-  expect(warnings()).toEqual([undefined, undefined, 'The last export had compact off']);
+  expect(warnings()).toEqual([undefined, undefined, 'The previous export had compact off']);
   write(`layout/${indexFile}`, JSON.stringify({ stacks: [], configuration: { compact: true } }));
-  expect(warnings()).toEqual(['The last export had compact on', 'The last export had compact on', undefined]);
+  expect(warnings()).toEqual(['The previous export had compact on', 'The previous export had compact on', undefined]);
 });
 
 test('an export writes nothing if a file of somebody else has the name of one of its own', () => {

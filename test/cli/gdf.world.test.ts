@@ -21,7 +21,7 @@ const gdf = (...args: string[]) => runGdf(args, sandbox());
 
 test('gdf status says that clients can write, and names the primary', async () => {
   const { out, status } = await gdf('status', 'sessions', '--timeout', '60');
-  expect(out).toMatch(/Clients can write: a test write to us-east-1 passed/);
+  expect(out).toMatch(/Clients can write: a test write to us-east-1 succeeded/);
   expect(status).toBe(0);
   expect(out).toMatch(/us-east-1 +PRIMARY/);
 });
@@ -88,7 +88,7 @@ test('gdf switchover shows the dry run, moves the primary, and says that nothing
   await look(world, [east, west]);
   const { out, err, status } = await gdf('switchover', 'sessions', '--yes');
   expect(err).toMatch(/Would call elasticache:FailoverGlobalReplicationGroup/);
-  expect({ out, status }).toEqual({ out: expect.stringContaining('No acknowledged write was lost.'), status: 0 });
+  expect({ out, status }).toEqual({ out: expect.stringContaining('No acknowledged writes were lost.'), status: 0 });
   expect((await gdf('history')).out).toMatch(/us-west-2 +sessions +switchover +lossless +sessions-gdf-/);
 });
 

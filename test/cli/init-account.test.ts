@@ -189,9 +189,9 @@ test('gdf init writes what it found, names what it could not read, and takes no 
       .sort(),
   ).toEqual([
     expect.stringMatching(/the ECS clusters in us-east-1: .*service control policy/),
-    expect.stringMatching(/the account from STS/),
+    expect.stringMatching(/the account ID from STS/),
     expect.stringMatching(
-      /the caches in af-south-1: .* not enabled; nor in \d+ Regions: .*explicit deny in a service control policy.* Read only in ca-central-1, us-west-2$/,
+      /the caches in af-south-1: .* not enabled; nor in \d+ Regions: .*explicit deny in a service control policy.* The read succeeded only in ca-central-1, us-west-2$/,
     ),
     expect.stringMatching(/the hosted zones: .*AmazonRoute53ReadOnlyAccess/),
     expect.stringMatching(/the serverless caches in ca-central-1, us-west-2/),

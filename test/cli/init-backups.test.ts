@@ -61,7 +61,7 @@ test('gdf init leaves open what the second Region lacks, or what it may not read
     securityGroups: ['FILL IN'],
   });
   expect(empty.err).toMatch(
-    /there is no subnet group.*create or name a parameter group like tuned.*To correct.*replace each FILL IN in catalog/s,
+    /there is no subnet group.*create or specify a parameter group equivalent to tuned.*To correct.*replace each FILL IN in catalog/s,
   );
   expect(empty.err.match(/FILL IN/g)).toHaveLength(1);
   expect(unread.config.backups.catalog).toMatchObject({
@@ -107,7 +107,7 @@ test('each cache is backed up to a Region that is not its own', async () => {
     status: 0,
     config: { backups: { carts: { replicationGroups: { [home]: 'carts-use1' } } } },
   });
-  expect(one).toMatchObject({ status: 1, err: expect.stringContaining('no second Region is named for carts.') });
+  expect(one).toMatchObject({ status: 1, err: expect.stringContaining('no recovery Region is specified for carts.') });
 });
 
 const mixed = {
@@ -121,7 +121,10 @@ test('beside a Global Datastore, even one that cannot be read, gdf init takes ot
     init({ regions: mixed }, ['--all', ...toAway]),
     init({ regions: mixed, denied: ['DescribeGlobalReplicationGroups'] }),
   ]);
-  expect(usual).toMatchObject({ status: 0, err: expect.stringContaining('nothing yet: name catalog, or add --all') });
+  expect(usual).toMatchObject({
+    status: 0,
+    err: expect.stringContaining('nothing yet: specify catalog, or add --all'),
+  });
   expect(usual.config).not.toHaveProperty('backups');
   expect(all).toMatchObject({
     status: 0,
@@ -136,7 +139,7 @@ test('gdf init sees what is deployed in the second Region', async () => {
     init({ regions: plain, deployed: { [away]: ['catalog', 'shop'] } }, toAway),
   ]);
   expect(own.err).toContain('would lose their protection: carts');
-  expect(foreign.err).toContain('backups.catalog: the deployment shop has this name in us-west-2');
+  expect(foreign.err).toContain('backups.catalog: the deployment shop already uses this name in us-west-2');
 });
 
 test.each([

@@ -55,7 +55,7 @@ test('without the permissions for ECS and EC2, gdf init says so in a line each, 
   expect({ status, config }).toMatchObject({ status: 0, config: { datastores: { sessions: {} } } });
   expect(err.match(/^Could not read.*/gm)).toEqual([
     expect.stringMatching(/the ECS clusters in us-east-1, us-west-2: the permission ecs:ListClusters is missing/),
-    expect.stringContaining('what the security groups allow'),
+    expect.stringContaining('the security group rules'),
   ]);
   expect(err).toContain('gdf could not check every group');
 });

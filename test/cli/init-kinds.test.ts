@@ -145,7 +145,7 @@ test.each<[string, Partial<Lists>, string[]]>([
     ['subnet-0', 'subnet-2', 'subnet-3'],
   ],
   [
-    'those of the subnet group named as at home',
+    'those of the subnet group which has the same name as in the home Region',
     { networks: [groupOf('a', 'abc'), groupOf('caches', 'ab')] },
     ['subnet-0', 'subnet-1'],
   ],

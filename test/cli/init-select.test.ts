@@ -52,7 +52,7 @@ test.each<[string[], string, Choices]>([
 test('the second Region must exist in the partition, be needed, and be another than home', async () => {
   expect(() => regionsIn('us-west2', region)).toThrow('did you mean us-west-2');
   expect(() => regionsIn('us-west-2,cn-north-1', region)).toThrow("'cn-north-1'");
-  await expect(withSecondRegions([], { named: [region], mayAsk: false })).rejects.toThrow('name them, or add --all');
+  await expect(withSecondRegions([], { named: [region], mayAsk: false })).rejects.toThrow('specify them, or add --all');
   await expect(withSecondRegions(candidates, { named: [region], mayAsk: false })).rejects.toThrow('lost together');
 });
 

@@ -112,7 +112,7 @@ test.each<[string, ContainerDefinition, boolean]>([
   ['our JSON parameter', container({}, { A: '/failover/sessions/endpoint' }), true],
   ['a longer host', container({ A: `x${primary}`, B: `${primary}.example.com` }), false],
   ['only our port', container({}, { A: '/failover/sessions/port' }), false],
-  ['the parameter of another cache', container({}, { A: '/failover/sessions-old/url' }), false],
+  ['the parameter in another cache', container({}, { A: '/failover/sessions-old/url' }), false],
 ])('a service with %s is listed or not', (_, definition, isListed) => {
   expect(listedOf([found(definition)])).toEqual(
     isListed ? { [east]: [{ cluster: 'production', service: 'web' }] } : undefined,
@@ -209,6 +209,6 @@ test('if nothing is found, the output says what cannot be seen', () => {
 test.each([[[found(fixed)]], [[]]])("a datastore's comment has both conditions and the other way: %#", (services) => {
   const text = configText(withServices(config, chooseServices(services, config)), 'x').replace(/\n *\/\//g, '');
   expect(text).toMatch(
-    /no restart if there is no peering .*, and each Region has a service on its own cluster's endpoint\..* If you have peering, set `reachesOthers`.*\s+ecsServices: /,
+    /no restart if there is no peering .*, and each Region has a service standalone cluster's endpoint\..* If you have peering, set `reachesOthers`.*\s+ecsServices: /,
   );
 });

@@ -14,18 +14,18 @@ const timeouts = (length: number): string[] =>
 
 test('failures with one explanation share it, and a few Regions are named', () => {
   expect(linesFor(timeouts(2))).toEqual([
-    `Could not read the caches in ${regions[0]}, ${regions[1]}: AWS does not answer`,
+    `Could not read the caches in ${regions[0]}, ${regions[1]}: AWS is not responding`,
   ]);
 });
 
 test('different causes share the line, and many Regions that are not enabled are only counted', () => {
   expect(linesFor([...timeouts(1), ...Array(17).fill('InvalidClientTokenId: no')])).toEqual([
-    `Could not read the caches in ${regions[0]}: AWS does not answer; nor in 17 Regions: the credentials are not accepted there, as in a Region that the account has not enabled`,
+    `Could not read the caches in ${regions[0]}: AWS is not responding; nor in 17 Regions: the credentials were rejected, which can mean that the Region is not enabled for the account`,
   ]);
 });
 
 test('if many other Regions fail, the line names those that were read', () => {
   expect(linesFor(timeouts(30), regions.slice(0, 31))).toEqual([
-    `Could not read the caches in 30 Regions: AWS does not answer. Read only in ${regions[30]}`,
+    `Could not read the caches in 30 Regions: AWS is not responding. The read succeeded only in ${regions[30]}`,
   ]);
 });

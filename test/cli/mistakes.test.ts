@@ -114,7 +114,7 @@ test('gdf approve --output json prints JSON also if nobody is asked', async () =
 
 test.each([
   ['failover --dry-run --override NotPersistant', 'did you mean NotPersistent?'],
-  ['failover --yes --override DataUnknown', '--by is missing'],
+  ['failover --yes --override DataUnknown', '--by is required'],
   ['restore --dry-run --node-type r7g.large', '--node-type: expected a node type'],
 ])('gdf %s starts no execution, whose failure would wake people', async (command, line) => {
   const calls: unknown[] = [];
@@ -142,7 +142,7 @@ test('a configuration may have only caches under `backups`, which no command tak
     replicationGroups: { 'us-east-1': 'catalog', 'us-west-2': 'catalog' },
   } as unknown as BackedUpCache;
   const only = { ...config, datastores: {}, backups: { catalog: restored } };
-  expect(() => datastoresNamed(only, undefined)).toThrow('the configuration has no datastore');
+  expect(() => datastoresNamed(only, undefined)).toThrow('the configuration does not contain any datastores');
   expect(() => datastoresNamed(only, 'catalog')).toThrow('catalog is a cache under `backups`');
   expect(subjectNamed(only, undefined).name).toBe('catalog');
 });
@@ -151,20 +151,20 @@ const place = { region: 'us-west-2', account: '111122223333' };
 test.each([
   [
     'AccessDeniedException: User: arn:aws:iam::111122223333:user/ada is not authorized to perform: states:StartExecution on resource: arn:aws:states:x because no identity-based policy allows it',
-    'the permission states:StartExecution is missing in us-west-2 on arn:aws:states:x: the policy in the output OperatorPolicyArn of the stack has it',
+    'the permission states:StartExecution is missing in us-west-2 on arn:aws:states:x: the policy in the stack output OperatorPolicyArn grants it',
   ],
   [
     "StateMachineDoesNotExist: State Machine Does Not Exist: 'arn'",
-    'this is not deployed in us-west-2 of account 111122223333: deploy it there, or choose another --profile',
+    'this resource is not deployed in us-west-2 in account 111122223333: deploy it there, or use a different --profile',
   ],
-  ['TaskTimedOut: no', 'the request for approval is closed: somebody has answered it, or it has expired'],
+  ['TaskTimedOut: no', 'the approval request is closed: someone has already responded, or it has expired'],
   ['Something: new', 'a call to us-west-2 failed: new (Something)'],
-  ['Error: getaddrinfo ENOTFOUND ssm.us-west-2.amazonaws.com', 'us-west-2 does not answer'],
+  ['Error: getaddrinfo ENOTFOUND ssm.us-west-2.amazonaws.com', 'us-west-2 is not responding'],
   [
     'ThrottlingException: Rate exceeded',
-    'AWS in us-west-2 throttles the calls of this account: try again in a few seconds',
+    "AWS is throttling this account's calls in us-west-2: try again in a few seconds",
   ],
-  ['us-west-2 did not answer within 2.5 s', 'us-west-2 did not answer within 2.5 s'],
+  ['us-west-2 did not respond within 2.5 s', 'us-west-2 did not respond within 2.5 s'],
 ])('gdf explains the error "%s" and its remedy', (said, line) => {
   expect(explain(said, place)).toBe(line);
 });

@@ -54,7 +54,7 @@ test.each([
 });
 
 test('a move needs no earlier backup, but a finding against the restore stops it', () => {
-  const dryRun = { obstacles: ['there is no complete backup here'] };
+  const dryRun = { obstacles: ['there is no complete backup in this Region'] };
   const findings = [{ reason: 'RestoreWouldFail', subject: 'login', detail: 'No secret', todo: 'Store it.' }];
   expect(whyNoRestore(move, { reading: reading(available), dryRun })).toBeUndefined();
   expect(whyNoRestore(move, { reading: reading(available), dryRun: { ...dryRun, findings } })?.facts).toEqual([

@@ -65,9 +65,9 @@ const alsoPrimary = {
 };
 
 test.each<[string, Partial<Status>, RegExp]>([
-  ['AT RISK', { regions: [reportOf(east), alsoPrimary] }, /b: .* each say that they are PRIMARY/],
+  ['AT RISK', { regions: [reportOf(east), alsoPrimary] }, /b: .* each report themselves as PRIMARY/],
   ['unknown', { availability: { state: 'unknown', detail: 'why' } }, /b: Whether .* not known: why\./],
-  ['unknown', { datastore, record: dark }, /b: Clients of \S+ may not reach/],
+  ['unknown', { datastore, record: dark }, /b: Clients of \S+ may be unable to reach/],
   ['DOWN', { availability: { state: 'unserved', detail: 'why' } }, /b: Clients cannot write: why\./],
   ['DOWN for some', { availability: { state: 'unserved', detail: 'why', where: west } }, /b: Clients in us-west-2/],
   [

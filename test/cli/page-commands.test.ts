@@ -76,7 +76,7 @@ test('gdf accepts every other command of a page', async () => {
 });
 
 test('in the terminal of the sandbox, the commands of a page reach only the sandbox', () => {
-  const facts = ['Read `gdf status` first.', 'To see it, run: gdf history. Then wait.'];
+  const facts = ['Read `gdf status` first.', 'To view it, run: gdf history. Then wait.'];
   const { subject, body: message } = messageOf({ ...question, facts });
   const entry = { at: 0, kind: 'page', region, name: 'failover', detail: { subject, message } } as const;
   const lines = pageEntryLines(entry, { config, endpoint: 'http://127.0.0.1:4600' });
@@ -94,7 +94,7 @@ test('gdf ready --page names a topic that refuses the page, and one that nobody 
     { region, way: 'chat', subscriptions: 1, failure: 'KMSAccessDenied' },
   ] as const;
   const shown = testedLines(tested, { config }).map((line) => rendered(line, false));
-  expect(shown.join('\n')).toMatch(/text +sent to 2 .*\n.*pager +sent to nobody.*\n.*chat +failed: KMSAccessDenied/);
+  expect(shown.join('\n')).toMatch(/text +sent to 2 .*\n.*pager +no recipients.*\n.*chat +failed: KMSAccessDenied/);
 });
 
 test('the sandbox shows no link to the real console', () => {

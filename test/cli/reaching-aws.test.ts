@@ -60,7 +60,7 @@ describe('signing in', () => {
 
   test('a profile that does not exist is refused, and no other credentials are taken', async () => {
     const { status, err } = await gdfOn(await fakeAws(), `${pause} --profile sesion`, { files, environment: keys });
-    expect({ status, err }).toEqual({ status: 2, err: "gdf: no profile is called 'sesion': did you mean session?\n" });
+    expect({ status, err }).toEqual({ status: 2, err: "gdf: unknown profile 'sesion': did you mean session?\n" });
   });
 });
 
@@ -74,7 +74,7 @@ describe('the account', () => {
       expect(await gdfOn(aws, command, { environment: keys })).toEqual({
         status: 2,
         out: '',
-        err: 'gdf: the credentials are of account 444455556666, but the configuration is for 111122223333: choose another --profile or --config\n',
+        err: 'gdf: the credentials are for account 444455556666, but the configuration is for 111122223333: use a different --profile or --config\n',
       });
       expect(aws.calls.filter(({ action }) => action !== 'GetCallerIdentity')).toEqual([]);
     },
@@ -110,14 +110,14 @@ describe('an endpoint', () => {
     const [aws, usual, named] = [await fakeAws(), await fakeAws(), await fakeAws()];
     const profiles = `[default]\nendpoint_url = ${usual.url}\n[profile local]\nendpoint_url = ${named.url}\naws_access_key_id = k\naws_secret_access_key = s`;
     const { err } = await gdfOn(aws, `${pause} --profile local`, { files: { config: profiles } });
-    expect(err).toBe(`All calls go to ${named.url}, as endpoint_url of the profile says.\n`);
+    expect(err).toBe(`All calls go to ${named.url}, as endpoint_url in the profile says.\n`);
     expect([aws, usual, named].map(({ writes }) => writes().length)).toEqual([0, 0, 2]);
   });
 
   test('of one service is used and printed', async () => {
     const [aws, other] = [await fakeAws(), await fakeAws()];
     const { err } = await gdfOn(aws, pause, { environment: { ...keys, AWS_ENDPOINT_URL_SSM: other.url } });
-    expect(err).toBe(`Calls to SSM go to ${other.url}, as AWS_ENDPOINT_URL_SSM says.\n`);
+    expect(err).toBe(`Calls to SSM go to ${other.url}, as set by AWS_ENDPOINT_URL_SSM.\n`);
     expect(other.writes()).toHaveLength(2);
   });
 
@@ -159,7 +159,7 @@ describe('the network', () => {
     const { address } = await fakeProxy(aws, 407);
     const environment = { HTTPS_PROXY: `http://ada:secret@${address}` };
     const { err } = await gdfOn(aws, `${pause} --profile legacy`, { files, environment });
-    expect(err).toBe(`gdf: the proxy ${address} asks for a login (407): check HTTPS_PROXY and NO_PROXY\n`);
+    expect(err).toBe(`gdf: the proxy ${address} requires authentication (407): check HTTPS_PROXY and NO_PROXY\n`);
   });
 
   test.each([
@@ -176,7 +176,7 @@ describe('the network', () => {
   test('--timeout is the time for an answer, also for STS, and extends the deadlines of the SDK', async () => {
     const silent = await fakeAws(() => new Promise(() => {}));
     const { out, err } = await gdfOn(silent, 'status sessions --timeout 0.1', { environment: keys });
-    expect(err).toMatch(/STS did not answer within 0.1 s\n.*--timeout/);
+    expect(err).toMatch(/STS did not respond within 0.1 s\n.*--timeout/);
     expect(out).toContain('gdf status sessions --timeout 15');
     expect(transportOver({}, 9000)(deadlines.there)).toMatchObject({ connectionTimeout: 9000, requestTimeout: 9000 });
   });

@@ -32,6 +32,6 @@ test('while ECS services would not follow, gdf ready ends only with what is not 
   expect(withServiceVerdict(verdicts, [{ ...services, isReady: true }])).toEqual(verdicts);
   expect(withServiceVerdict(verdicts, [{ ...services, isReady: false }])).toEqual([
     { state: 'unready', text: 'unready' },
-    { state: 'unready', text: 'Not ready: the ECS services of sessions in us-west-2 may not follow a move.' },
+    { state: 'unready', text: 'Not ready: the ECS services of sessions in us-west-2 may not pick up a new endpoint.' },
   ]);
 });

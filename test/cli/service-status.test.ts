@@ -28,7 +28,7 @@ test.each<[string, Partial<PlacedState>, { canSwitchOver?: true }, RegExp]>([
   ['follows', {}, { canSwitchOver: true }, wayBack],
   ['is restarting', { state: 'restarting' }, { canSwitchOver: true }, wayBack],
   [
-    'is in a Region that does not answer',
+    'is in a Region that is not responding',
     { state: 'unknown', isSilent: true },
     { canSwitchOver: true },
     /us-west-2\.$/,
@@ -37,7 +37,7 @@ test.each<[string, Partial<PlacedState>, { canSwitchOver?: true }, RegExp]>([
 ])('if the only service has no path to the cache, and %s, the status begins with that', (_, service, subject, todo) => {
   const { line, todo: first, moreTodos } = leadOf(service, subject);
   expect(line).toMatch(
-    /^The cache accepts writes: a test write passed\. No listed ECS service is known to use the cache in us-west-2/,
+    /^The cache accepts writes: a test write passed\. No listed ECS service is known to be using the cache in us-west-2/,
   );
   expect(first).toMatch(todo);
   expect([first, ...moreTodos]).not.toContain(nothingToDo);

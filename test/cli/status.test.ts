@@ -51,7 +51,7 @@ const withRecord = { ...datastore, dns: { zone: 'Z1', record: 'cache.example.com
 const statusOf = (changes: Partial<Status>): Status => ({
   ...{ name: 'sessions', readAt: now, regions: [reportOf(east), reportOf(west)], lastChange: undefined },
   datastore: withRecord,
-  availability: { state: 'served', detail: 'a test write to us-east-1 passed' },
+  availability: { state: 'served', detail: 'a test write to us-east-1 succeeded' },
   ...changes,
 });
 
@@ -66,7 +66,7 @@ const deployedAs = (automation: 'auto' | 'approve' | 'off') =>
 
 test.each([
   [5_000, 'us-west-2 was just made the primary'],
-  [180_000, 'Find out first whether clients can write'],
+  [180_000, 'First find out whether clients can write'],
 ])('%i ms after a promotion that no check shows yet, gdf status says: %s', (ageMs, advice) => {
   const publishedAt = new Date(now - ageMs).toISOString();
   const promoted = {
@@ -79,11 +79,11 @@ test.each([
 
 test('gdf status says what is left to do, and does not promise what automation may not do', () => {
   expect(shown({ regions: [reportOf(east), separated] })).toMatch(
-    /Keep writers away from the old primary.*wiki.example.com/,
+    /Stop all writes to the old primary.*wiki.example.com/,
   );
   const atWork = { ...separated, incident: answered({ ...takingOver, intent: undefined }) } as RegionReading;
   expect(shown({ regions: [reportOf(east), atWork], availability: unknown })).toContain(
-    'A run is at work in us-west-2',
+    'A run is in progress in us-west-2',
   );
   const paused = {
     ...reportOf(east),
@@ -103,15 +103,17 @@ const alsoPrimary = answered({
 const paged = new Date(now - 60_000).toISOString();
 const keyIsWrong = answered({
   ...valueIfAnswered(reportOf(east).memory),
-  standing: [{ reason: 'PrimaryNotAnnounced', detail: 'the key holds no epoch', firstSeenAt: paged, pagedAt: paged }],
+  standing: [
+    { reason: 'PrimaryNotAnnounced', detail: 'the key contains no epoch', firstSeenAt: paged, pagedAt: paged },
+  ],
 });
 
 test.each<[string, Partial<Status>]>([
   [
-    'Clients that follow the key may not reach the primary',
+    'Clients that follow the key may be unable to reach the primary',
     { regions: [{ ...reportOf(east), memory: keyIsWrong } as RegionReading, reportOf(west)] },
   ],
-  ['the record points to old.example.com', { datastore: withRecord, record: answered('old.example.com') }],
+  ['the DNS record points to old.example.com', { datastore: withRecord, record: answered('old.example.com') }],
   ['Route 53 could not be read', { datastore: withRecord, record: dark }],
   [
     'the parameter points to us-east-1',
@@ -178,7 +180,7 @@ test('gdf status shows no outage before the first check', () => {
 test('gdf status does not say that a refused promotion moved the primary', () => {
   const refusedAt = new Date(now).toISOString();
   const text = shown({ lastChange: { ...takingOver.intent, refusedAt } as Intent });
-  expect(text).toContain('was asked to move the primary from us-east-1 to us-west-2; the call had no effect');
+  expect(text).toContain('was asked to move the primary from us-east-1 to us-west-2; the request had no effect');
 });
 
 const at = (seconds: number): string => new Date(now - seconds * 1000).toISOString();
@@ -221,12 +223,16 @@ test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
   ['checks that an outage suspends', uncheckedIn({}), /skips its readiness checks during an outage/],
   ['checks that wait for a move to settle', uncheckedIn({ servedSince: at(240) }), /skips its readiness checks/],
   ['checks that did not resume', uncheckedIn({ servedSince: at(660) }), /has not checked for two hours/],
-  ['a problem that may still pass', remembering(), /StandbyDown in us-west-2 would stop a failover now/],
-  ['an alarm', { alarms: answered(['replication-broken']) }, /\n +The alarm replication-broken fires in us-west-2\./],
+  ['a problem that may still pass', remembering(), /StandbyDown in us-west-2 would currently block a failover/],
+  [
+    'an alarm',
+    { alarms: answered(['replication-broken']) },
+    /\n +The alarm replication-broken is firing in us-west-2\./,
+  ],
   [
     'an alarm that may end by itself',
     { alarms: answered(['probe-ran']) },
-    /If us-west-2 was just deployed or has just come back, wait ten minutes\. Otherwise follow the runbook for probe-ran/,
+    /If us-west-2 was just deployed or has just recovered, wait ten minutes\. Otherwise follow the runbook for probe-ran/,
   ],
   [
     'an alarm that may end by itself, and one that will not',
@@ -236,7 +242,7 @@ test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
   [
     'a paged outage',
     { incident: answered({ datastore: 'sessions', outage }) },
-    /us-west-2 has not seen the end of its outage/,
+    /us-west-2 has not yet detected the end of the outage/,
   ],
   ['a silent standby', { memory: dark }, /us-west-2 could not be read.*--timeout/],
   ['a pause', { switch: { value: 'off', version: 1 }, automation: { automation: 'off' } }, /gdf resume sessions/],
@@ -256,7 +262,7 @@ test('gdf ready does not say that all checks passed while none runs', () => {
     rendered(line, false),
   );
   expect(lines.join('\n')).toMatch(
-    /: checked at .*Would stop a failover: no health check is complete.*wait ten minutes/s,
+    /: checked at .*Would block a failover: health checks are not completing.*wait ten minutes/s,
   );
   expect([isReady(readiness, now), isReady({ ...readiness, unwatched: 'probe-ran' }, now)]).toEqual([true, false]);
 });
@@ -295,17 +301,17 @@ test('gdf ready names the setting for a cache that is too large, and a policy th
 
 const denied = { outcome: 'refused', detail: 'denied' } as const;
 test.each([
-  ['is not raised', west, answered(false), true, 'not raised: ha.example.com follows the DNS record'],
+  ['is not raised', west, answered(false), true, 'not raised: ha.example.com resolves through the DNS record'],
   [
     'misleads',
     west,
     answered(true),
     false,
-    'ha.example.com do not reach the primary: the flag points them to us-west-2',
+    'ha.example.com cannot reach the primary: the takeover flag points them to us-west-2',
   ],
   ['leads to the primary', east, answered(true), true, 'raised: ha.example.com points to us-east-1'],
   ['is in a dark standby', west, dark, true, 'not read in us-west-2'],
-  ['may not be read', west, denied, false, 'ha.example.com may not reach the primary'],
+  ['may not be read', west, denied, false, 'ha.example.com may be unable to reach the primary'],
 ])('gdf status tells whether all clients can write if the flag %s', (_, refuge, isRaised, canWrite, says) => {
   const flag = { name: 'ha.example.com', refuge, isRaised };
   expect([canAllWrite(statusOf({ flag })), shown({ flag })]).toEqual([canWrite, expect.stringContaining(says)]);
@@ -318,8 +324,10 @@ test('while Route 53 cannot be read, gdf status says whether the flag stands in 
       record: dark,
       flag: { name: 'ha.example.com', refuge: east, isRaised: answered(isRaised) },
     });
-  expect(withFlag(true)).toContain('Clients of ha.example.com reach the primary: the flag points them there.');
-  expect(withFlag(false)).toContain('Clients of ha.example.com may not reach the primary: they follow that record.');
+  expect(withFlag(true)).toContain('Clients of ha.example.com reach the primary: the takeover flag points them there.');
+  expect(withFlag(false)).toContain(
+    'Clients of ha.example.com may be unable to reach the primary: they resolve through that DNS record.',
+  );
 });
 
 test('a copy of the parameter that names the right Region and another host strands its clients', () => {
@@ -327,7 +335,7 @@ test('a copy of the parameter that names the right Region and another host stran
   const regions = [reportOf(east), { ...reportOf(west), published } as RegionReading];
   expect(canAllWrite(statusOf({ regions }))).toBe(false);
   expect(shown({ regions })).toContain(
-    'parameter of us-west-2 do not reach the primary: the parameter points to typo.example.com',
+    'parameter of us-west-2 cannot reach the primary: the parameter points to typo.example.com',
   );
 });
 
@@ -365,7 +373,7 @@ test('behind a cut link, gdf status gives no all-clear, and gdf ready fails for 
   const regions = [reportOf(east), reportOf(west, { badSince: now - 60_000 })];
   const alarmed = regions.map((each) => ({ ...each, alarms: answered(['primary-down'] as const) }));
   for (const each of [regions, alarmed])
-    expect(shown({ regions: each })).toContain('us-west-2 gets no data from the primary');
+    expect(shown({ regions: each })).toContain('us-west-2 is not receiving data from the primary');
   const all = readinessOfStatus({ place: () => ({}) as never }, statusOf({ regions }));
   expect(all.map((each) => isReady(each, now))).toEqual([true, false]);
 });

@@ -22,7 +22,7 @@ test.each<[boolean, string, intent: object, report?: object]>([
 test.each([
   [west, answered(undefined), /Scheduled game days move these datastores into us-west-2: sessions/],
   [east, answered(undefined), /^$/],
-  [east, dark, /Whether a game day will move the primary to us-east-1 is not known/],
+  [east, dark, /Could not determine whether a game day will move the primary to us-east-1/],
 ])('gdf evacuate %s, beside a schedule and the game day %j, says %s', (from, running, words) => {
   const session = { place: (region) => ({ region }) } as Session;
   const days = [{ name: 'sessions', away: west, isScheduled: true, running }];

@@ -82,12 +82,12 @@ test.each<[state: OpenRun['state'], region: string, override: string[] | undefin
 
 test.each<[Partial<Order>, string]>([
   [{ from: 'us-east1' }, 'did you mean us-east-1?'],
-  [{ region: east }, 'us-east-1 is the Region to leave'],
+  [{ region: east }, 'us-east-1 is the Region being evacuated'],
   [{ names: ['sesions'] }, 'did you mean sessions?'],
-  [{ override: ['NotPersistent'] }, '--override needs --failover'],
-  [{ failover: true, allowStaleDns: true }, '--allow-stale-dns is for switchovers'],
+  [{ override: ['NotPersistent'] }, '--override requires --failover'],
+  [{ failover: true, allowStaleDns: true }, '--allow-stale-dns applies only to switchovers'],
   [{ failover: true, override: ['NotPersistant'] }, 'did you mean NotPersistent?'],
-  [{ failover: true, override: ['DataUnknown'] }, '--by is missing'],
+  [{ failover: true, override: ['DataUnknown'] }, '--by is required'],
 ])('the order %j is refused before anything starts: %s', (wrong, message) => {
   expect(() => checkOrder(config, { ...order, ...wrong })).toThrow(message);
 });

@@ -73,17 +73,17 @@ test('after a failover that could not change the DNS record, gdf says that its c
   const publication = [state.publication[0], { failed: { Error: 'TimeoutError' } }];
   const end = { status: 'SUCCEEDED', output: outcome } as const;
   const page = await failoverWorkflow.pageOf(session, { arn, end, state: { ...state, publication } });
-  expect(composed(page, config).line).toMatch(/Clients of sessions\.\S+ do not reach the primary: DNS points to/);
+  expect(composed(page, config).line).toMatch(/Clients of sessions\.\S+ cannot reach the primary: DNS points to/);
 });
 
 test.each([
-  ['UpdateDns', { outcome: 'changed' }, 'the DNS record was changed'],
-  ['UpdateDns', { outcome: 'already-so' }, 'the DNS record is right already'],
+  ['UpdateDns', { outcome: 'changed' }, 'the DNS record was updated'],
+  ['UpdateDns', { outcome: 'already-so' }, 'the DNS record is already correct'],
   ['UpdateDns', { outcome: 'not-configured' }, undefined],
   [
     'PromoteRegion',
     { promotion: { ...state.promotion, outcome: 'already-primary' } },
-    'us-west-2 is the primary already',
+    'us-west-2 is already the primary',
   ],
 ])('the line of %s reports no change that was not made', (name, payload, line) => {
   expect(failoverWorkflow.detailOf({ kind: 'left', state: name, at: new Date(), payload }, '')).toBe(line);

@@ -108,12 +108,12 @@ test.each([
 test('if no record has one of `hosts`, the error names the published host', async () => {
   published.set('us-east-1', recordOf('us-east-1', 1));
   await expect(follow({ hosts: ['example.com'] }).current()).rejects.toThrow(
-    'us-east-1: the published host "sessions.us-east-1.example.com" is not among `hosts`',
+    'us-east-1: the published host "sessions.us-east-1.example.com" is not listed in `hosts`',
   );
 });
 
 test('if nothing is published, the error says so for each Region', async () => {
   await expect(follow().current()).rejects.toThrow(
-    '/failover/sessions/endpoint: no Region answers with an endpoint (us-east-1: nothing is published; us-west-2: nothing is published)',
+    '/failover/sessions/endpoint: no Region returned an endpoint (us-east-1: no endpoint is published; us-west-2: no endpoint is published)',
   );
 });

@@ -30,7 +30,7 @@ const { witness, datastores } = demo;
 
 test.each([
   ['catalog-use1', 'another id than the one in replicationGroups'],
-  ['sessions-use1', 'an id that sessions does not have in us-east-1'],
+  ['sessions-use1', 'an id that sessions does not use in us-east-1'],
   ['carts-use1', 'an id that carts does not have'],
   ['carts-use1-b', 'an id that carts does not have'],
   ['catalog-use1-ro', 'an id that differs from catalog-use1 by more than -ro'],
@@ -86,7 +86,7 @@ test.each<[string, object]>([
 test('`regions` is not blamed for a Region that a cache lacks, but for one that no cache needs', () => {
   expect(ofCatalog([], { replicationGroups: { [home]: 'catalog' } }).join('\n')).not.toMatch(/^regions/m);
   expect(problemsOf({ regions: [home, away, 'eu-west-1'], backups: { catalog: cacheOf('catalog') } })).toEqual([
-    expect.stringMatching(/^regions: .*eu-west-1, which holds none/),
+    expect.stringMatching(/^regions: .*eu-west-1, which has none/),
   ]);
 });
 

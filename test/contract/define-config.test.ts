@@ -85,7 +85,7 @@ test.each<[what: string, line: string, input: unknown]>([
   ['a cache that cannot be restored', 'catalog.restore.us-west-2: expected the subnet group', catalog({ restore: {} })],
   [
     'a cache with a name that is taken',
-    'backups.sessions: expected a name that no datastore has',
+    'backups.sessions: expected a name that no datastore uses',
     catalog({}, 'sessions'),
   ],
   ['a number that is too low', 'policy.poll: expected at least 1, got 0', changed(policy({ poll: 0 }))],
@@ -131,7 +131,7 @@ test.each<[what: string, line: string, input: unknown]>([
     'gameDays.schedule: expected cron(…)',
     changed({ gameDays: { home: 'us-east-1', schedule: 'rate(30 days)' } }),
   ],
-  ['two partitions', 'witness: expected a Region of the partition aws, like', changed({}, { witness: 'cn-north-1' })],
+  ['two partitions', 'witness: expected a Region in the aws partition, like', changed({}, { witness: 'cn-north-1' })],
   ['a partial secret ARN', 'expected the complete ARN', secretOf((region) => arn(region).replace('-AbCdEf', ''))],
   ['a truncated secret ARN', 'expected the complete ARN', secretOf((region) => `arn:aws:secretsmanager:${region}`)],
   ['a secret ARN with a JSON key', 'expected the complete ARN', secretOf((region) => `${arn(region)}:password::`)],
@@ -169,9 +169,9 @@ test('all problems of a configuration are reported at once, for every datastore'
     'account: expected text, got 1',
     'datastores.broken.globalReplicationGroupId',
     'datastores.sessions.preference',
-    'datastores.carts.globalReplicationGroupId: expected one that no other datastore has',
-    'datastores.carts.dns.record: expected one that no other datastore has',
-    'datastores.carts.replicationGroups: expected one that no other datastore has',
+    'datastores.carts.globalReplicationGroupId: expected a value that no other datastore uses',
+    'datastores.carts.dns.record: expected a value that no other datastore uses',
+    'datastores.carts.replicationGroups: expected a value that no other datastore uses',
   ])
     expect(problems).toContainEqual(expect.stringContaining(line));
 });
@@ -180,7 +180,7 @@ test('of very many problems, the first twenty are listed, and then their number'
   const lastOf = (length: number) => problemsOf({ ...config, pageTo: Array(length).fill('me') }).slice(19);
   const twentieth = expect.stringContaining('pageTo[19]');
   expect(lastOf(20)).toEqual([twentieth]);
-  expect(lastOf(500)).toEqual([twentieth, 'these are the first 20 of 500 problems']);
+  expect(lastOf(500)).toEqual([twentieth, 'showing the first 20 of 500 problems']);
 });
 
 const unreached = Object.fromEntries(

@@ -16,7 +16,7 @@ test.each([
 
 test('shortened text says how long it was, and never splits a character', () => {
   expect(shortLine('x'.repeat(10), 10)).toBe('x'.repeat(10));
-  expect(shortLine('\u{1F4A3}'.repeat(10), 5)).toBe('\u{1F4A3}\u{1F4A3}… 20 characters in all');
+  expect(shortLine('\u{1F4A3}'.repeat(10), 5)).toBe('💣💣… 20 characters in total');
 });
 
 test('the result has no unsafe character, whatever the input is', () => {

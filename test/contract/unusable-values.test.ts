@@ -81,8 +81,8 @@ test.each([
 
 test.each([
   ['a path', 'certs/ca.pem', '"certs/ca.pem"'],
-  ['a certificate without its line breaks', pem.replaceAll('\n', ''), 'text without a readable one'],
-  ['a key, which is not quoted', pem.replaceAll('CERTIFICATE', 'PRIVATE KEY'), 'text without a readable one'],
+  ['a certificate without its line breaks', pem.replaceAll('\n', ''), 'text without a readable certificate'],
+  ['a key, which is not quoted', pem.replaceAll('CERTIFICATE', 'PRIVATE KEY'), 'text without a readable certificate'],
 ])('ca may not be %s', (_, ca, got) => {
   for (const cache of caches)
     expect(problemsWith(`${cache}.access`, { tls: true, ca })).toEqual([

@@ -14,7 +14,13 @@ const moved = (seconds: number, from: string) =>
   });
 const called = (seconds: number) => effect(seconds, 'ecs:UpdateService', west, service);
 const stopped = effect(55, 'ecs:TaskStopped', west, { ...service, reason: 'replaced' });
-const paged = entry(60, 'page', 'topic', { subject: 'OK: sessions in us-west-2: its ECS services follow' }, west);
+const paged = entry(
+  60,
+  'page',
+  'topic',
+  { subject: 'OK: sessions in us-west-2: ECS services have the new endpoint' },
+  west,
+);
 const write = (seconds: number, isStored = true) => ({
   key: `k${seconds}`,
   sentAt: at(seconds),

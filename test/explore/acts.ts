@@ -88,15 +88,15 @@ const rehearsal = {
 /** Stored values can be deleted, overwritten with nonsense, or restored from a backup. */
 const storedValues: readonly Act[] = [
   ...endpointActs,
-  person(1, 'the host in the parameter of @ gets a typo', ({ people, datastore, see }, region) => {
+  person(1, 'the host in the parameter in @ gets a typo', ({ people, datastore, see }, region) => {
     const record = see.published(region);
     const edited = JSON.stringify({ ...record, primary: `x${record?.primary}` });
     return people.putParameter(region, names.endpointParameter(datastore), edited);
   }),
-  person(1, 'the parameter of @ is overwritten with nonsense', ({ people, datastore }, region) =>
+  person(1, 'the parameter in @ is overwritten with nonsense', ({ people, datastore }, region) =>
     people.putParameter(region, names.endpointParameter(datastore), 'sessions-usw2'),
   ),
-  person(1, 'the first value of the parameter of @ comes back', ({ people, datastore, history }, region) => {
+  person(1, 'the first value of the parameter in @ comes back', ({ people, datastore, history }, region) => {
     const parameter = names.endpointParameter(datastore);
     const first = history.entries.find(
       ({ name, region: where, detail }) =>
@@ -107,10 +107,10 @@ const storedValues: readonly Act[] = [
     );
     return first && people.putParameter(region, parameter, String(first.detail?.value));
   }),
-  person(1, 'the switch of @ says nothing that is known', ({ people }, region) =>
+  person(1, 'the automation switch for @ says nothing that is known', ({ people }, region) =>
     people.turnSwitch(region, 'maintenance'),
   ),
-  person(1, 'the acknowledgement of @ is no JSON', ({ people, datastore, config }, region) =>
+  person(1, 'the acknowledgement for @ is no JSON', ({ people, datastore, config }, region) =>
     people.putParameter(region, namesIn(config).acknowledgedParameter(datastore), 'yes'),
   ),
   ...Object.entries({
@@ -141,9 +141,9 @@ const storedValues: readonly Act[] = [
   person(1, 'the DNS record is deleted', ({ people }) => people.deleteRecord()),
   person(1, 'the epoch beside the DNS record is deleted', ({ people }) => people.deleteEpochRecord()),
   ...(['incident', 'probe', 'reconcile'] as const).map((item) =>
-    fault(1, `the item ${item} of the journal of @ is lost`, ({ journals }, region) => journals.forget(region, item)),
+    fault(1, `the item ${item} of the journal in @ is lost`, ({ journals }, region) => journals.forget(region, item)),
   ),
-  fault(1, 'the journal of @ is restored later to how it is now', ({ journals, after }, region) => {
+  fault(1, 'the journal in @ is restored later to how it is now', ({ journals, after }, region) => {
     after(4 * 60_000, journals.save(region));
   }),
 ];
@@ -156,7 +156,7 @@ export const outages: readonly Act[] = [
   }),
   fault(1, 'no link leads from @ to other Regions', cutOff()),
   fault(1, 'replication between @ and others is cut', cutOff('replication')),
-  fault(1, 'clients in @ and in others do not reach each other', cutOff('clients')),
+  fault(1, 'clients in @ and in others cannot reach each other', cutOff('clients')),
   fault(3, 'the cache of @ restarts empty', ({ caches, after }, region) => {
     const cluster = caches.clusterIn(region);
     caches.kill(cluster);
@@ -209,16 +209,18 @@ export const acts: readonly Act[] = [
   person(4, 'two people move the primary to @', (stage, region) => startAndApprove(stage, region, rehearsal)),
   person(2, 'somebody approves in @', ({ people }, region) => people.approve(region, 'bob')),
   person(2, 'somebody declines in @', ({ people }, region) => people.decline(region, 'bob')),
-  person(3, 'the switch of @ is turned off', ({ people }, region) => people.turnSwitch(region, 'off')),
+  person(3, 'the automation switch for @ is turned off', ({ people }, region) => people.turnSwitch(region, 'off')),
   person(2, 'every switch is turned off', async ({ people, regions }) => {
     for (const region of regions) await people.turnSwitch(region, 'off');
   }),
-  person(1, 'the switch of @ is turned to observe', ({ people }, region) => people.turnSwitch(region, 'observe')),
-  person(2, 'the switch of @ is removed', ({ people }, region) => people.turnSwitch(region, undefined)),
-  person(1, 'the parameter of @ is deleted', ({ people, datastore }, region) =>
+  person(1, 'the automation switch for @ is turned to observe', ({ people }, region) =>
+    people.turnSwitch(region, 'observe'),
+  ),
+  person(2, 'the automation switch for @ is removed', ({ people }, region) => people.turnSwitch(region, undefined)),
+  person(1, 'the parameter in @ is deleted', ({ people, datastore }, region) =>
     people.putParameter(region, names.endpointParameter(datastore), undefined),
   ),
-  person(1, 'the parameter of @ is restored from another Region', ({ people, datastore, see, regions }, region) => {
+  person(1, 'the parameter in @ is restored from another Region', ({ people, datastore, see, regions }, region) => {
     const other = regions.find((each) => each !== region) ?? region;
     return people.putParameter(region, names.endpointParameter(datastore), JSON.stringify(see.published(other)));
   }),

@@ -55,7 +55,7 @@ export const cachePlots = {
   upgradedAndRolledBack: [upgrade, at(1, backup), at(6, rollback)],
 } as const satisfies Record<string, readonly Step[]>;
 
-const beside = 'people restore a good backup beside the cluster in use';
+const beside = 'people restore a good backup beside the active cluster';
 const across = 'people move the clients to the other cluster of @';
 const back = `${across}, whatever it holds`;
 const tidy = 'people delete the cluster that gdf or a page calls left over';

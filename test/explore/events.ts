@@ -29,8 +29,8 @@ const nodesLost = ['the cache of @ restarts empty', 'the cache of @ is down', 't
 const flush = 'the application flushes the cache of @';
 const inConsole = ['@ is promoted in the console', '@ is separated in the console'];
 const staleSecret = 'the password is rotated, but not the secret in @';
-const journalRestored = 'the journal of @ is restored later to how it is now';
-const paused = ['the switch of @ is turned off', 'every switch is turned off', 'people pause automation'];
+const journalRestored = 'the journal in @ is restored later to how it is now';
+const paused = ['the automation switch for @ is turned off', 'every switch is turned off', 'people pause automation'];
 const lastEpoch = 'the key gets the last epoch of @';
 const keyRaised = ['the key gets a high epoch of @', 'the key gets a far epoch of @', lastEpoch];
 const keyReplaced = ['the key in @ is evicted', 'the key in @ gets nonsense', 'the key in @ comes back from a backup'];
@@ -53,7 +53,7 @@ export const actsByCode = {
   snsFails: ['SNS of @ fails'],
   journalFails: ['DynamoDB of @ fails'],
   journalLost: [
-    ...['incident', 'probe', 'reconcile'].map((item) => `the item ${item} of the journal of @ is lost`),
+    ...['incident', 'probe', 'reconcile'].map((item) => `the item ${item} of the journal in @ is lost`),
     'the note of Restart in @ is lost',
     journalRestored,
   ],
@@ -101,16 +101,20 @@ export const actsByCode = {
   ],
   answer: ['somebody approves in @', 'somebody declines in @'],
   paused,
-  switchedOff: [...paused, 'the switch of @ is turned to observe', 'the switch of @ says nothing that is known'],
+  switchedOff: [
+    ...paused,
+    'the automation switch for @ is turned to observe',
+    'the automation switch for @ says nothing that is known',
+  ],
   keyRaised,
   lastEpoch: [lastEpoch],
   keyLost: [...keyReplaced, ...nodesLost, flush],
   keyEdited: [...keyRaised, ...keyReplaced],
   parameterEdited: [
-    'the parameter of @ is overwritten with nonsense',
-    'the parameter of @ is deleted',
-    'the parameter of @ is restored from another Region',
-    'the parameter of @ is forged',
+    'the parameter in @ is overwritten with nonsense',
+    'the parameter in @ is deleted',
+    'the parameter in @ is restored from another Region',
+    'the parameter in @ is forged',
     ...endpointActs.map(({ name }) => name),
   ],
 } as const;

@@ -27,7 +27,7 @@ export const judged = async (sequence: Sequence, world: World): Promise<Judged> 
   try {
     return judge(await play(sequence, world));
   } catch (error) {
-    return { findings: [{ kind: 'it could not be played', text: String(error) }], limited: [], stories: [] };
+    return { findings: [{ kind: 'it could not be simulated', text: String(error) }], limited: [], stories: [] };
   }
 };
 

@@ -90,7 +90,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
   {
     fault: 'A Region without a parameter pages nobody when the other one is lost.',
     shape: 'cache',
-    sequence: story(chapter(14, step('@ is dark', inUse), step('the parameter of @ is deleted', other))),
+    sequence: story(chapter(14, step('@ is dark', inUse), step('the parameter in @ is deleted', other))),
   },
   {
     fault: 'WatchCaches stops, and nobody is paged.',
@@ -101,7 +101,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     fault: 'A forged parameter counts as corrected, because its Region no longer answers.',
     shape: 'cache',
     sequence: story(
-      { steps: [step('the parameter of @ is forged', other)], lastsMinutes: 6 },
+      { steps: [step('the parameter in @ is forged', other)], lastsMinutes: 6 },
       { steps: [step('no link leads from @ to other Regions', other)], lastsMinutes: 5 },
     ),
   },
@@ -112,7 +112,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
       chapter(
         5,
         step('people restore the cache if the dry run passes', inUse),
-        step('the parameter of @ is forged', other, { seconds: 360 }),
+        step('the parameter in @ is forged', other, { seconds: 360 }),
         step('no link leads from @ to other Regions', other, { seconds: 480 }),
       ),
     ),
@@ -121,7 +121,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     fault: 'The end of an outage gives the all-clear, although clients follow a forged parameter.',
     shape: 'cache',
     sequence: story(
-      chapter(3, step('the cache of @ is full', inUse), step('the parameter of @ is forged', other, { seconds: 300 })),
+      chapter(3, step('the cache of @ is full', inUse), step('the parameter in @ is forged', other, { seconds: 300 })),
       chapter(1),
     ),
   },
@@ -131,7 +131,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     sequence: story(
       chapter(
         8,
-        step('people restore a good backup beside the cluster in use', inUse),
+        step('people restore a good backup beside the active cluster', inUse),
         step('in the next restore, CloseRestore dies before its effect, and is stopped', inUse, { seconds: 360 }),
         step('people move the clients to the other cluster of @', inUse, { seconds: 390 }),
       ),
@@ -207,7 +207,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
       chapter(
         12,
         step('no link leads from @ to other Regions', inUse),
-        step("the parameter of @ gets a stranger's host under a higher epoch", other, { seconds: 60 }),
+        step("the parameter in @ gets a stranger's host under a higher epoch", other, { seconds: 60 }),
       ),
     ),
   },
@@ -220,7 +220,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
         chapter(
           8,
           step('people move to @ with a fresh backup', other, { seconds: 420 }),
-          step('the parameter of @ is forged', other, { after: 'it was published', seconds: 1 }),
+          step('the parameter in @ is forged', other, { after: 'it was published', seconds: 1 }),
         ),
       ),
       dns: 'none',
@@ -304,7 +304,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     sequence: {
       ...story(
         chapter(4, step('the plain parameter configuration of @ is overwritten', inUse)),
-        chapter(6, step("the parameter of @ gets a stranger's host", inUse)),
+        chapter(6, step("the parameter in @ gets a stranger's host", inUse)),
       ),
       ecsServices: true,
     },

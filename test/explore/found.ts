@@ -20,7 +20,7 @@ export const found: readonly {
       lastsMinutes: 3,
       steps: [
         { act: '@ is dark', region: 0, after: 'the beginning', seconds: 0, minutes: 0 },
-        { act: 'the switch of @ is turned off', region: 2, after: 'the beginning', seconds: 0, minutes: 0 },
+        { act: 'the automation switch for @ is turned off', region: 2, after: 'the beginning', seconds: 0, minutes: 0 },
         { act: 'the cache of @ is down', region: 2, after: 'it was published', seconds: 0, minutes: 5 },
       ],
     },
@@ -51,9 +51,9 @@ export const found: readonly {
       automation: 'auto',
       lastsMinutes: 80,
       steps: [
-        { act: 'the switch of @ is turned off', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
+        { act: 'the automation switch for @ is turned off', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
         {
-          act: 'the parameter of @ is restored from another Region',
+          act: 'the parameter in @ is restored from another Region',
           region: 0,
           after: 'a promoted Region takes writes',
           seconds: 600,
@@ -71,7 +71,7 @@ export const found: readonly {
   },
   {
     fault:
-      'People promote by hand while the switch is off: they read that the DNS record waits, but never that it was changed.',
+      'People promote by hand while the automation switch is off: they read that the DNS record waits, but never that it was changed.',
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -84,7 +84,7 @@ export const found: readonly {
           seconds: 180,
           minutes: 0,
         },
-        { act: 'the switch of @ is turned off', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
+        { act: 'the automation switch for @ is turned off', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
       ],
     },
   },
@@ -108,14 +108,14 @@ export const found: readonly {
       lastsMinutes: 15,
       steps: [
         {
-          act: 'the parameter of @ is deleted',
+          act: 'the parameter in @ is deleted',
           region: 1,
           after: 'a promoted Region takes writes',
           seconds: 180,
           minutes: 0,
         },
         {
-          act: 'the parameter of @ is deleted',
+          act: 'the parameter in @ is deleted',
           region: 0,
           after: 'a promoted Region takes writes',
           seconds: 0,
@@ -126,7 +126,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'People decline a question after the outage is over, and the next page says that nobody can write.',
+    fault: 'People decline a question after the outage has ended, and the next page says that nobody can write.',
     profile: 'economy',
     sequence: {
       automation: 'approve',
@@ -192,7 +192,13 @@ export const found: readonly {
         },
         { act: 'no link leads from @ to other Regions', region: 1, after: 'the beginning', seconds: 1, minutes: 5 },
         { act: 'the cache of @ is down', region: 0, after: 'a page came', seconds: 600, minutes: 2 },
-        { act: 'the switch of @ is removed', region: 0, after: 'a promotion was called', seconds: 900, minutes: 0 },
+        {
+          act: 'the automation switch for @ is removed',
+          region: 0,
+          after: 'a promotion was called',
+          seconds: 900,
+          minutes: 0,
+        },
       ],
     },
   },
@@ -204,7 +210,7 @@ export const found: readonly {
       lastsMinutes: 3,
       steps: [
         { act: 'ElastiCache of @ fails', region: 0, after: 'a page came', seconds: 120, minutes: 0 },
-        { act: 'the parameter of @ is deleted', region: 0, after: 'it was published', seconds: 900, minutes: 0 },
+        { act: 'the parameter in @ is deleted', region: 0, after: 'it was published', seconds: 900, minutes: 0 },
       ],
     },
   },
@@ -216,7 +222,7 @@ export const found: readonly {
       lastsMinutes: 15,
       steps: [
         { act: 'the cache of @ is down', region: 0, after: 'the beginning', seconds: 180, minutes: 0 },
-        { act: 'the parameter of @ is deleted', region: 1, after: 'a page came', seconds: 1, minutes: 0 },
+        { act: 'the parameter in @ is deleted', region: 1, after: 'a page came', seconds: 1, minutes: 0 },
         { act: 'somebody approves in @', region: 1, after: 'a promotion was called', seconds: 5, minutes: 0 },
       ],
     },
@@ -261,7 +267,13 @@ export const found: readonly {
       lastsMinutes: 3,
       steps: [
         { act: '@ is dark', region: 2, after: 'a page came', seconds: 180, minutes: 10 },
-        { act: 'the switch of @ is turned to observe', region: 0, after: 'the beginning', seconds: 0, minutes: 0 },
+        {
+          act: 'the automation switch for @ is turned to observe',
+          region: 0,
+          after: 'the beginning',
+          seconds: 0,
+          minutes: 0,
+        },
         { act: 'a switchover to @ is started', region: 2, after: 'it was published', seconds: 60, minutes: 0 },
       ],
     },
@@ -289,7 +301,13 @@ export const found: readonly {
       steps: [
         { act: '@ is promoted in the console', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
         { act: 'Parameter Store of @ fails', region: 1, after: 'the beginning', seconds: 600, minutes: 10 },
-        { act: 'the switch of @ is turned to observe', region: 0, after: 'the beginning', seconds: 0, minutes: 0 },
+        {
+          act: 'the automation switch for @ is turned to observe',
+          region: 0,
+          after: 'the beginning',
+          seconds: 0,
+          minutes: 0,
+        },
       ],
     },
   },
@@ -301,7 +319,7 @@ export const found: readonly {
       automation: 'auto',
       lastsMinutes: 3,
       steps: [
-        { act: 'the acknowledgement of @ is no JSON', region: 1, after: 'the beginning', seconds: 900, minutes: 0 },
+        { act: 'the acknowledgement for @ is no JSON', region: 1, after: 'the beginning', seconds: 900, minutes: 0 },
         {
           act: 'a dry run is started in @',
           region: 1,
@@ -381,9 +399,9 @@ export const found: readonly {
     sequence: {
       automation: 'auto',
       steps: [
-        { act: 'the switch of @ is turned off', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
+        { act: 'the automation switch for @ is turned off', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
         { act: 'DynamoDB of @ fails', region: 0, after: 'the beginning', seconds: 0, minutes: 0 },
-        { act: 'the parameter of @ is deleted', region: 1, after: 'it was published', seconds: 120, minutes: 0 },
+        { act: 'the parameter in @ is deleted', region: 1, after: 'it was published', seconds: 120, minutes: 0 },
         { act: 'two people move the primary to @', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
       ],
       lastsMinutes: 15,
@@ -397,7 +415,7 @@ export const found: readonly {
       steps: [
         { act: 'the cache of @ hangs', region: 0, after: 'it was published', seconds: 5, minutes: 0 },
         {
-          act: 'the host in the parameter of @ gets a typo',
+          act: 'the host in the parameter in @ gets a typo',
           region: 0,
           after: 'a promoted Region takes writes',
           seconds: 120,
@@ -414,7 +432,7 @@ export const found: readonly {
       automation: 'auto',
       steps: [
         {
-          act: 'the item reconcile of the journal of @ is lost',
+          act: 'the item reconcile of the journal in @ is lost',
           region: 1,
           after: 'a promoted Region takes writes',
           seconds: 20,
@@ -439,7 +457,7 @@ export const found: readonly {
     sequence: {
       automation: 'approve',
       steps: [
-        { act: 'the parameter of @ is deleted', region: 0, after: 'the beginning', seconds: 120, minutes: 0 },
+        { act: 'the parameter in @ is deleted', region: 0, after: 'the beginning', seconds: 120, minutes: 0 },
         { act: 'the cache of @ hangs', region: 1, after: 'the beginning', seconds: 20, minutes: 10 },
         { act: 'two people move the primary to @', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
       ],
@@ -454,7 +472,7 @@ export const found: readonly {
       steps: [
         { act: '@ is promoted in the console', region: 1, after: 'the beginning', seconds: 60, minutes: 0 },
         { act: 'two people move the primary to @', region: 0, after: 'the beginning', seconds: 600, minutes: 0 },
-        { act: 'the switch of @ is turned off', region: 0, after: 'the beginning', seconds: 1, minutes: 0 },
+        { act: 'the automation switch for @ is turned off', region: 0, after: 'the beginning', seconds: 1, minutes: 0 },
         { act: 'ElastiCache of @ fails', region: 0, after: 'the beginning', seconds: 300, minutes: 10 },
       ],
       lastsMinutes: 3,
@@ -480,7 +498,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'A typo in the parameter of a secondary is paged as a primary that does not answer.',
+    fault: 'A typo in the parameter in a secondary is paged as a primary that is not responding.',
     profile: 'economy',
     sequence: {
       automation: 'approve',
@@ -489,7 +507,7 @@ export const found: readonly {
         { act: 'a switchover to @ is started', region: 0, after: 'it was published', seconds: 60, minutes: 0 },
         { act: 'every switch is turned off', region: 0, after: 'the beginning', seconds: 300, minutes: 0 },
         {
-          act: 'the host in the parameter of @ gets a typo',
+          act: 'the host in the parameter in @ gets a typo',
           region: 1,
           after: 'a promotion was called',
           seconds: 90,
@@ -526,13 +544,13 @@ export const found: readonly {
       automation: 'approve',
       steps: [
         {
-          act: 'the host in the parameter of @ gets a typo',
+          act: 'the host in the parameter in @ gets a typo',
           region: 1,
           after: 'the beginning',
           seconds: 0,
           minutes: 0,
         },
-        { act: 'the parameter of @ is deleted', region: 0, after: 'the beginning', seconds: 0, minutes: 0 },
+        { act: 'the parameter in @ is deleted', region: 0, after: 'the beginning', seconds: 0, minutes: 0 },
       ],
       lastsMinutes: 3,
     },
@@ -773,7 +791,7 @@ export const found: readonly {
         { act: 'DynamoDB of @ fails', region: 1, after: 'the beginning', seconds: 120, minutes: 5 },
         { act: '@ is separated in the console', region: 2, after: 'the beginning', seconds: 60, minutes: 0 },
         { act: 'people switch over to @', region: 1, after: 'the beginning', seconds: 600, minutes: 0 },
-        { act: 'the switch of @ is removed', region: 1, after: 'the beginning', seconds: 0, minutes: 5 },
+        { act: 'the automation switch for @ is removed', region: 1, after: 'the beginning', seconds: 0, minutes: 5 },
         { act: 'Parameter Store of @ fails', region: 2, after: 'the beginning', seconds: 600, minutes: 0 },
       ],
     },
@@ -884,7 +902,13 @@ export const found: readonly {
       steps: [
         { act: 'people switch over to @', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
         { act: 'the service in @ has no room for a task', region: 1, after: 'the beginning', seconds: 0, minutes: 10 },
-        { act: 'the switch of @ is turned off', region: 1, after: 'the beginning', seconds: 120, minutes: 0 },
+        {
+          act: 'the automation switch for @ is turned off',
+          region: 1,
+          after: 'the beginning',
+          seconds: 120,
+          minutes: 0,
+        },
         { act: '@ is promoted in the console', region: 0, after: 'the beginning', seconds: 420, minutes: 0 },
         { act: '@ is dark', region: 0, after: 'the beginning', seconds: 960, minutes: 0 },
       ],

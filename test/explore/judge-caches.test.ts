@@ -119,7 +119,7 @@ test.each<[kind: string, what: string, ...told: Told[]]>([
   ['clients are moved from a cache that has its data', 'a plain restore does it', hasData, moved('gdf restore')],
   [
     'nothing',
-    'it runs beside a move on purpose',
+    'it runs beside a planned migration',
     hasData,
     { moves: moves(10.5), commands: [ran(10, 'gdf restore'), ran(10, 'gdf restore --fresh')] },
   ],
@@ -129,7 +129,7 @@ test.each<[kind: string, what: string, ...told: Told[]]>([
     inUse,
     { commands: [ran(9, 'gdf restore --dry-run --backup b', { result: withSnapshot })] },
   ],
-  ['nothing', 'that cache does not answer', moved('gdf restore')],
+  ['nothing', 'that cache is not responding', moved('gdf restore')],
   ['nothing', 'people ask for the move', hasData, moved('gdf restore --fresh', 10.2 * minute)],
   ['a planned move loses writes from before it began', 'its backup is old', moved('gdf restore --fresh', 9 * minute)],
   [
@@ -169,11 +169,11 @@ test.each<[kind: string, what: string, ...told: Told[]]>([
     rollback,
     saying(withSnapshot),
   ],
-  ['to delete the cluster in use', 'nobody asked for a rollback', inUse, saying(withSnapshot)],
-  ['to delete the cluster in use', 'a rollback keeps no snapshot', inUse, rollback, saying(deletion)],
+  ['to delete the active cluster', 'nobody asked for a rollback', inUse, saying(withSnapshot)],
+  ['to delete the active cluster', 'a rollback keeps no snapshot', inUse, rollback, saying(deletion)],
   ['nothing', 'it keeps one', inUse, rollback, saying(withSnapshot)],
   [
-    'to delete the cluster in use',
+    'to delete the active cluster',
     'a spare makes that needless',
     inUse,
     rollback,
@@ -181,7 +181,7 @@ test.each<[kind: string, what: string, ...told: Told[]]>([
     { hasSpares: true },
   ],
   [
-    'to delete the cluster in use',
+    'to delete the active cluster',
     'clients have just got it',
     inUse,
     { pages: [page(5, 'restored', { facts: [deletion] })] },

@@ -132,7 +132,7 @@ test.each<[string, Told, boolean]>([
   ['is stuck, and no path is named', { ...apart, pages: [difference(10, 'RestartStuck')] }, false],
   ['follows, if it has a path', { ...apart, pages: followsAnd('NeedsPath') }, true],
   ['is stuck for lack of a path', { ...apart, pages: [difference(10, 'RestartStuck', stated('NeedsPath'))] }, true],
-  ['is stuck beside the cache', { ...apart, pages: [difference(20, 'RestartStuck')] }, true],
+  ['is stuck alongside the active cluster', { ...apart, pages: [difference(20, 'RestartStuck')] }, true],
 ])('without reachesOthers, a page says that a service %s', (_, told, isRight) => {
   expect(pathIsTold(story(told)).map(({ kind }) => kind)).toEqual(isRight ? [] : ['not in the page of a restart']);
 });

@@ -100,7 +100,7 @@ const servedBeside = (problem: ProblemName): Told => ({
 
 /** After a promotion, a Region pages that it cannot copy the parameter. The clients of the parameter of us-east-1 fail later. */
 const unconfirmedIn = (region: string): Told => ({
-  down: `the parameter of ${east}`,
+  down: `the parameter in ${east}`,
   promotions: [{ at: 0, to: west, until: 0 }],
   pages: [page(0, 'failedOver')],
   alerts: incident(1, 21).map((alert) => ({
@@ -275,7 +275,7 @@ test.each<[kind: string, what: string, told: Told]>([
   ['advice works: "To move" is refused at once', 'that is true', { tried: [refused(west)] }],
   ['nothing', 'people fail over to another Region meanwhile', acknowledgedBeside(east)],
   ['advice works: "To move" is refused at once', 'only the run of the page is at work', acknowledgedBeside(west)],
-  ['nothing', 'it is for an outage, and there is none', { tried: [forOutage] }],
+  ['nothing', 'it is for an outage, and there are none', { tried: [forOutage] }],
   ['advice works: "To move" holds at once', 'there is one', { ...outage, tried: [forOutage] }],
   ['nothing', 'the page names a condition', { tried: [held({ condition: 'if' })] }],
   [

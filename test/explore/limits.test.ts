@@ -27,10 +27,10 @@ const unknownMove = {
 };
 
 const journalLostAt = (at: number): Told => ({
-  events: [event(at, 'the item incident of the journal of @ is lost', west)],
+  events: [event(at, 'the item incident of the journal in @ is lost', west)],
 });
 const journalSavedAt = (at: number, region = west): Told => ({
-  events: [event(at, 'the journal of @ is restored later to how it is now', region)],
+  events: [event(at, 'the journal in @ is restored later to how it is now', region)],
 });
 const earlierOutage = (to: number): Told => ({ alerts: incident(5, to, { says: { kind: 'began' } }) });
 const wholeAtFirst = until(15, { contents: { isWhole: true, corruption: undefined } });
@@ -151,7 +151,7 @@ const examples: Readonly<Record<string, Example>> = {
   'a publication that the switch forbids': {
     kind: 'clients follow: not those of the key',
     told: { ...moved(), ...during('people pause automation'), pages: [unpublished] },
-    nearMisses: [{ pages: [] }, moved({ writer: east }), during('the switch of @ is turned to observe')],
+    nearMisses: [{ pages: [] }, moved({ writer: east }), during('the automation switch for @ is turned to observe')],
   },
   'a replaced primary that cannot know': {
     kind: 'true: "served", and those of DNS are not',
@@ -180,7 +180,7 @@ const examples: Readonly<Record<string, Example>> = {
     told: { ...moved(), pages: [{ ...difference(15, 'ParameterEdited'), region: east }, standbyAway] },
     nearMisses: [
       moved({ isPartitioned: false }),
-      moved({ down: [`the parameter of ${west}`] }),
+      moved({ down: [`the parameter in ${west}`] }),
       { pages: [standbyAway] },
     ],
   },
@@ -254,22 +254,22 @@ const examples: Readonly<Record<string, Example>> = {
     kind: 'true: HELD after FAILED OVER',
     told: {
       ...moved(),
-      ...during('the parameter of @ is restored from another Region', west),
+      ...during('the parameter in @ is restored from another Region', west),
       pages: [difference(19, 'RolesUnclear'), page(20, 'held')],
     },
     nearMisses: [{ events: [] }, moved({ isPartitioned: false }), { pages: [page(20, 'held')] }],
   },
-  'a Parameter Store that does not answer gdf': {
+  'a Parameter Store gdf cannot reach that': {
     kind: 'status is true: it exits with 0, and clients of one parameter cannot write',
-    told: { ...until(30, { down: [`the parameter of ${west}`] }), ...during('Parameter Store of @ fails', west) },
+    told: { ...until(30, { down: [`the parameter in ${west}`] }), ...during('Parameter Store of @ fails', west) },
     nearMisses: [
       until(30, { down: [] }),
       during('Parameter Store of @ fails', east),
-      until(30, { down: [`the parameter of ${west}`, 'DNS'] }),
+      until(30, { down: [`the parameter in ${west}`, 'DNS'] }),
     ],
   },
   'a serverless cache whose export has unknown files': {
-    kind: 'cache, advice works: "To restore the newest backup" holds at once',
+    kind: 'cache, advice works: "To restore the latest backup" holds at once',
     told: { serverless: abilitiesOf({ serverlessExport: 'unexpected' }) },
     nearMisses: [{ serverless: undefined }, { serverless: abilitiesOf({ serverlessFromS3: 'refused' }) }],
   },

@@ -254,14 +254,14 @@ export const limits: readonly Limit[] = [
   {
     name: "an edit in another Region's parameter",
     place: 'docs/safety.md#limits',
-    words: 'A page may not mention that the parameter of another Region is edited.',
+    words: 'A page may not mention that the parameter in another Region is edited.',
     kinds: /^(cache, )?true: "can write", and those of the parameters cannot/,
     applies: (story, at) => {
       const page = story.pages.find((each) => each.at === at);
       const { isPartitioned = false, down = [] } = looksIn(story, 0, at).at(-1) ?? {};
       const isUnread = isPartitioned || (page !== undefined && executionIn(page) !== undefined);
       const isPaged = story.pages.some((each) => each.at < at && each.region !== page?.region && isEdit(each));
-      return isUnread && isPaged && !down.includes(`the parameter of ${page?.region}`);
+      return isUnread && isPaged && !down.includes(`the parameter in ${page?.region}`);
     },
   },
   {
@@ -305,7 +305,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'a Region that is lost right after a rollback',
     place: 'docs/safety.md#limits',
-    words: 'If a Region is lost right after a rollback',
+    words: 'If a Region is down right after a rollback',
     kinds: /: a restore brings back (what people rolled back|the keys from before an empty one)/,
     applies: (story, at) => {
       const doneAt = story.tasks.findLast(({ line, until }) => /--backup|--empty/.test(line) && until < at)?.until ?? 0;
@@ -315,7 +315,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'a cache that is lost within an hour of its upgrade',
     place: 'docs/safety.md#limits',
-    words: 'If a cache is deleted, or its Region is lost, within an hour of an engine upgrade',
+    words: 'If a cache is deleted, or its Region is down, within an hour of an engine upgrade',
     kinds: /^cache, the cache comes back: a restore undoes an upgrade of the engine/,
     applies: (story, at) => {
       const { at: upgradedAt = 0, region } =
@@ -344,7 +344,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'a failover that only a lost Region knows of',
     place: 'docs/safety.md#a-replaced-primary',
-    words: 'If the successor is lost before any other Region has read of it',
+    words: 'If the successor is down before any other Region has read of it',
     kinds: /^(status is true: it exits with 0|woken: ).* clients of the (parameters|key)/,
     applies: isMoveUnknown,
   },
@@ -470,14 +470,14 @@ export const limits: readonly Limit[] = [
     },
   },
   {
-    name: 'a Parameter Store that does not answer gdf',
+    name: 'a Parameter Store gdf cannot reach that',
     place: 'docs/safety.md#limits',
-    words: 'does not count the clients of a Parameter Store that does not answer',
+    words: 'does not count the clients of a Parameter Store that is not responding',
     kinds: /^(cache, )?status is true: it exits with 0, and clients of one parameter/,
     applies: (story, at) => {
       const unread = story.regions
         .filter((region) => faultsIn(story, at, at).some((fault) => isA(fault, 'parameterStoreFails', region)))
-        .map((region) => `the parameter of ${region}`);
+        .map((region) => `the parameter in ${region}`);
       const { down = [] } = looksIn(story, 0, at).at(-1) ?? {};
       return down.length > 0 && down.every((group) => unread.includes(group));
     },

@@ -29,7 +29,7 @@ const endpointEdits: Readonly<Record<string, readonly Edit[]>> = {
 };
 
 export const endpointActs: readonly Act[] = Object.entries(endpointEdits).map(([what, edits]) =>
-  person(1, `the parameter of @ gets ${what}`, ({ people, datastore, see }, region) => {
+  person(1, `the parameter in @ gets ${what}`, ({ people, datastore, see }, region) => {
     const real = see.published(region);
     const value = real && Object.assign({}, real, ...edits.map((edit) => edit(real, region)));
     return value && people.putParameter(region, names.endpointParameter(datastore), JSON.stringify(value));

@@ -388,7 +388,7 @@ const problemsOf = ({ stage, story }: Subject): readonly string[] => {
   if (story.isCopy) return regions.filter(see.published).map((region) => `${region} publishes the copy`);
   const cluster = clusterNamed(stage, story.looks.at(-1)?.cluster);
   const writer = cluster?.id;
-  if (!cluster || !see.serves(cluster)) return [`${writer ?? 'no Region'} takes no writes`];
+  if (!cluster || !see.serves(cluster)) return [`${writer ?? 'no Region'} is not accepting writes`];
   const since = stage.now() - MINUTE_MS;
   return [
     ...stage.differences(cluster),

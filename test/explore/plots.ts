@@ -158,7 +158,7 @@ export const cacheActs: readonly Act[] = [
   ...outages,
   ...chores,
   route53Down,
-  person(1, 'the parameter of @ is forged', ({ people, datastore, see }, region) => {
+  person(1, 'the parameter in @ is forged', ({ people, datastore, see }, region) => {
     const host = see.published(region)?.configuration ? 'configuration' : 'primary';
     const forged = { [host]: 'cache.example.org', primaryRegion: region, epoch: { counter: 50, region } };
     const value = JSON.stringify({ ...see.published(region), ...forged });

@@ -17,7 +17,7 @@ import { aRun } from '../support/run.ts';
 import { ago, east, instant, now, outside, sessions, west } from '../support/sessions.ts';
 import { intent, observation, promoted } from '../support/standing.ts';
 
-const availability = { state: 'unknown', detail: 'no test write passed' } as const;
+const availability = { state: 'unknown', detail: 'no test write succeeded' } as const;
 const place = { datastore: 'sessions', region: west, outage: instant(ago(120)), availability };
 
 const held = (evidence: Partial<Evidence>): Page =>

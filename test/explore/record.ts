@@ -170,7 +170,7 @@ const clientsOf = (stage: Stage) => {
     const inUse = isBehind ? remembered.cluster : ledTo(highest);
     const led = new Map<Group, ClusterRef | undefined>([
       ['the parameters', inUse],
-      ...alive.map((region) => [`the parameter of ${region}`, ledTo(last.get(region))] as const),
+      ...alive.map((region) => [`the parameter in ${region}`, ledTo(last.get(region))] as const),
       ...(hasDns(stage) ? [['DNS', see.clusterAt(stage.flag.leadsTo())] as const] : []),
       ...(announced ? [['the key', caches.clusterIn(announced.region)] as const] : []),
     ]);

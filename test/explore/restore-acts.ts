@@ -33,7 +33,7 @@ const deleteAsAdvised: Act['begin'] = async ({ datastore, people, now }, _, { gd
 };
 
 export const spareActs: readonly Act[] = [
-  person(3, 'people restore a good backup beside the cluster in use', (stage, region, means) =>
+  person(3, 'people restore a good backup beside the active cluster', (stage, region, means) =>
     typed('restore', `--backup ${goodBackup(stage)}`)(stage, region, means),
   ),
   person(4, 'people move the clients to the other cluster of @', moveBeside('--existing')),

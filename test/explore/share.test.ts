@@ -8,12 +8,12 @@ carts    skipped: it cannot start
 catalog, legacy:
   A warning.
 
-To see what to do:
+For next steps:
   gdf status carts`;
 
 test.each([
-  ['catalog', 0, 'catalog  passed; see below\ncatalog, legacy:\n  A warning.\nTo see what to do:'],
-  ['carts', 1, 'carts    skipped: it cannot start\nTo see what to do:\n  gdf status carts'],
+  ['catalog', 0, 'catalog  passed; see below\ncatalog, legacy:\n  A warning.\nFor next steps:'],
+  ['carts', 1, 'carts    skipped: it cannot start\nFor next steps:\n  gdf status carts'],
 ])('%s is judged by its own row and notes', (name, status, own) => {
   const share = shareOf(
     { status: 1, result, text: result, shown: [] },

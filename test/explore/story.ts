@@ -162,7 +162,7 @@ export interface SeenAlert extends Omit<Alert, 'subject' | 'text'>, Told {
 }
 
 /** Clients find the cache by the highest epoch of all Regions, by their own Region's parameter, by DNS, or by the key. */
-export type Group = 'the parameters' | `the parameter of ${string}` | 'DNS' | 'the key';
+export type Group = 'the parameters' | `the parameter in ${string}` | 'DNS' | 'the key';
 
 /**
  * Only the journal records what people were told. The record is lost if the journal was lost after the page, or if the

@@ -116,7 +116,7 @@ test.each<[string, Partial<Config>, string]>([
   [
     'a Global Datastore',
     { datastores: { other: sessions } },
-    'datastores.other.globalReplicationGroupId: the deployment without a name controls ldgnf-sessions already',
+    'datastores.other.globalReplicationGroupId: the unnamed deployment controls ldgnf-sessions already',
   ],
   [
     'a member',
@@ -125,11 +125,7 @@ test.each<[string, Partial<Config>, string]>([
   ],
   ['a DNS record', { datastores: { other: { ...ofStaging, dns: sessions.dns } } }, 'datastores.other.dns.record: '],
   ['a backed-up cluster', { backups: everyPart.backups }, 'backups.catalog.replicationGroups: '],
-  [
-    "a cache's name",
-    { datastores: { catalog: ofStaging } },
-    'datastores.catalog: the deployment without a name has this',
-  ],
+  ["a cache's name", { datastores: { catalog: ofStaging } }, 'datastores.catalog: the unnamed deployment has this'],
 ])('an app whose two deployments share %s is refused', (_, change, line) => {
   const app = new App();
   place(new Stack(app, 'One', { env }), everyPart);
@@ -146,7 +142,7 @@ test('a second configuration without a name of its own is told to get one', () =
 test('a stack takes one deployment, because the ids of its outputs are fixed', () => {
   const stack = new Stack(new App(), 'One', { env });
   place(stack, everyPart);
-  expect(() => place(stack, stagingConfig)).toThrow('give each deployment a stack of its own');
+  expect(() => place(stack, stagingConfig)).toThrow('give each deployment its own stack');
 });
 
 test.each([false, true])('a topic that two deployments share keeps one policy (one of the app: %s)', (hasOwn) => {

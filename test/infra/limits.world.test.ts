@@ -170,5 +170,5 @@ test('a policy that is too long for IAM stops the synthesis, and the error says 
     new ManagedPolicy(role, 'Policy', { statements });
     refuseLongPolicies(stack);
   };
-  expect(() => templatesOf(add)).toThrow(/Long\/Role\/Policy: IAM takes 6144 characters here, and this policy has \d+/);
+  expect(() => templatesOf(add)).toThrow(/Long\/Role\/Policy: IAM allows 6144 characters, but this policy has \d+/);
 });

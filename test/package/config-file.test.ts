@@ -79,7 +79,7 @@ test.each([
   ['a.ts', `export default (${repeating.replace('"policy"', "'policy'")}) satisfies object;`],
 ])('a key that %s has twice gets a warning, and the last one counts', async (name, text) => {
   const lines = text.split('\n').flatMap((line, index) => (line.includes('policy') ? index + 1 : []));
-  const warning = `${name}: datastores.sessions.policy is written twice, first in line ${lines[0]} and last in line ${lines[1]}.`;
+  const warning = `${name}: datastores.sessions.policy is written twice, first on line ${lines[0]} and last on line ${lines[1]}.`;
   expect(await readAndWarned(name, text)).toEqual({
     result: JSON.stringify(config),
     warnings: [expect.stringContaining(warning)],

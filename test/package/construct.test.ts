@@ -27,7 +27,11 @@ const failoverIn = (app: App, env: StackProps['env'], id = 'Mine') =>
 test.each<[string, StackProps['env'], RegExp]>([
   ['another account', { account: '999999999999', region }, /^Mine\/Failover: expected a stack in account 111122223333/],
   ['a Region without a member', { account, region: 'eu-west-3' }, /expected a stack in us-east-1 or us-west-2/],
-  ['no account and Region', undefined, /give the stack env: { account: '111122223333', region: 'us-east-1' }$/],
+  [
+    'no account and Region',
+    undefined,
+    /create the stack with env: \{ account: '111122223333', region: 'us-east-1' \}$/,
+  ],
 ])('the construct refuses a stack in %s, and says what to do', (_, env, line) => {
   expect(() => failoverIn(newApp(), env)).toThrow(line);
 });

@@ -31,7 +31,7 @@ sideBySide({
     await second.stop();
     const other = await start({ env, members: [east, west, third] });
     await other.connectedTo(east);
-    await other.says('holds no epoch of these members');
+    await other.says('contains no epoch of these members');
   },
 
   'an epoch in format 1 is dropped only when all members answer, and all keys name the only master': async (stage) => {

@@ -29,7 +29,7 @@ const elsewhere = (seconds: number) => ({ address: 'other:1', moved_at: ago(seco
 
 table<Moment>('connections', steer, [
   ['go to a healthy primary', {}, opens(routeTo(east))],
-  ['go to a primary that refuses the login of the proxy', { east: failing('refused') }, opens(routeTo(east))],
+  ['go to a primary that rejects the credentials of the proxy', { east: failing('refused') }, opens(routeTo(east))],
   ['go to a primary that answers with an error', { east: failing('failing') }, opens(routeTo(east))],
   ['stay while only the primary is silent', { east: silent(300) }, keeps],
   ['stay when the primary is back', { east: { since: now, back_at: now } }, opens(routeTo(east))],

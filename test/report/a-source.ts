@@ -43,7 +43,7 @@ export const state = {
     trigger: 'automatic',
     override: [],
     claim: 'held',
-    reason: 'two checks in a row failed',
+    reason: 'two consecutive checks failed',
     requestedBy: 'reconcile',
     openedAt: iso(11),
     execution: { id: execution, name: 'one', startedAt: iso(10) },

@@ -63,7 +63,7 @@ test.each([
 });
 
 test('the timeline has a legend of its colours, and an axis in one unit', () => {
-  expect(textOf(html, /<p class="legend">(.*?)<\/p>/)).toBe('|Outage or alarm||Step of the run||Change|');
+  expect(textOf(html, /<p class="legend">(.*?)<\/p>/)).toBe('|Outage or alarm||Run step||Change|');
   expect(textOf(html, /<div class="axis"[^>]*>(.*?)<\/div>/)).toBe('|0||+30 s||+60 s||+90 s|');
 });
 

@@ -16,11 +16,11 @@ test('the report of a failover begins with the new primary, the time without wri
   expect(report.verdict).toMatchObject({
     headline: 'us-west-2 took over from us-east-1',
     sentences: [
-      'The primary cache in us-east-1 began to fail its health checks at 12:00:08 UTC.',
+      'The primary cache in us-east-1 started failing its health checks at 12:00:08 UTC.',
       'Clients could not write for about 46 s.',
       'About the last 11 s of writes to us-east-1 may be lost.',
-      'The automation decided on the failover, as its policy allows.',
-      'The run changed the DNS record after 45 s. Its clients waited longer, until the change had reached them.',
+      'The failover was automatic, as the policy allows.',
+      'The run updated the DNS record after 45 s. DNS clients waited longer, until the change had propagated.',
     ],
   });
   expect(report.loss).toEqual({
@@ -49,10 +49,10 @@ test('measurements of clients replace the estimates of the run', () => {
   const { verdict, figures, simulated } = jsonOf({ observed, endpoint: 'http://127.0.0.1:4566' });
   expect(verdict.sentences).toEqual([
     'The drill failed 1 check.',
-    'The primary cache in us-east-1 began to fail its health checks at 12:00:08 UTC.',
+    'The primary cache in us-east-1 started failing its health checks at 12:00:08 UTC.',
     'Clients could not write for up to 46 s.',
     'With recommended settings, clients lost 1 acknowledged write. With default settings, clients lost 7 acknowledged writes.',
-    'The automation decided on the failover, as its policy allows.',
+    'The failover was automatic, as the policy allows.',
   ]);
   expect(figures.map(({ value }) => value)).toEqual(['46 s', '1', '32 s']);
   expect(figures[1]?.besides).toEqual({ value: '7', note: 'of 9, with default client settings' });
@@ -104,8 +104,8 @@ test('an approval that only stood in for a confirmation that is not configured i
     const assessment = { ...state.assessment, decision, evidence: { ...evidence, confirmations, isUnconfirmable } };
     return jsonOf({ run: { ...run, state: { ...state, assessment } } }).decision?.reason;
   };
-  expect(reasonIf(true)).toContain('No other confirmation is configured, so the approval took its place.');
-  expect(reasonIf(undefined)).toContain('The objections are listed below. The promotion was approved.');
+  expect(reasonIf(true)).toContain('No other confirmation is configured, so the approval was used instead.');
+  expect(reasonIf(undefined)).toContain('The blockers are listed below. The promotion was approved.');
 });
 
 test('if the check before the call was not recorded, the report says so', () => {
@@ -134,9 +134,9 @@ const withDns = (dns: unknown, error?: typeof timedOut, dnsTarget?: string) =>
 test('a failed change of the DNS record is a failed step, and its clients are told apart', () => {
   const { json, html } = withDns({ failed: timedOut }, timedOut);
   expect(json.happenings.filter(({ what }) => what.includes('DNS'))).toMatchObject([
-    { what: 'The run cannot change the DNS record', detail: 'No answer came in time.', isFailed: true },
+    { what: 'The run cannot update the DNS record', detail: 'No answer came in time.', isFailed: true },
   ]);
-  expect(json.verdict.sentences).toContain('Clients could not write for about 46 s. Those that use DNS waited longer.');
+  expect(json.verdict.sentences).toContain('Clients could not write for about 46 s. DNS clients waited longer.');
   expect(html).not.toContain('smithy');
 });
 
@@ -153,7 +153,7 @@ test.each([
 test('if the run raised the flag, the report says when, and what its clients still waited for', () => {
   const raised = {
     Error: 'DnsFailed',
-    Cause: JSON.stringify({ errorMessage: '[FlagRaised] Route 53 did not answer' }),
+    Cause: JSON.stringify({ errorMessage: '[FlagRaised] Route 53 did not respond' }),
   };
   expect(withDns({ failed: raised }, raised).json.verdict.sentences.slice(-2)).toEqual([
     expect.stringContaining('It raised the flag instead after 45 s'),
@@ -211,7 +211,7 @@ test.each([
   ],
   ['AccessDeniedException', 'raw', 'AWS denied the call'],
   ['ThrottlingException', 'raw', 'AWS throttled the call'],
-  ['InvalidParameterValueException', 'raw', 'AWS refused the call (InvalidParameterValueException)'],
+  ['InvalidParameterValueException', 'raw', 'AWS rejected the call (InvalidParameterValueException)'],
   ['Runtime.ExitError', 'raw', 'the error was Runtime.ExitError'],
 ])('the error %s is told in plain words', (name, message, expected) => {
   expect(whyFailed({ Error: name, Cause: message })).toBe(expected);
@@ -220,8 +220,8 @@ test.each([
 
 test.each([
   ['held', 'This run changed nothing: a safety check stopped it'],
-  ['planned', 'A dry run: nothing was changed'],
-  ['adopted', 'us-west-2 was the primary already, and is published'],
+  ['planned', 'Dry run: nothing was changed'],
+  ['adopted', 'us-west-2 was already the primary, and its endpoint is published'],
 ])('the report of a run with the outcome %s mentions no lost writes', (word, headline) => {
   const report = jsonOf({ run: { ...run, output: { ...outcome, outcome: word } } });
   expect(report).toMatchObject({ verdict: { headline }, figures: [], loss: { verdict: 'nothing-moved' } });
@@ -237,7 +237,7 @@ test('the report of a failed run names the error and the last step', () => {
     sentences: [
       expect.stringContaining('began to fail'),
       'No shard took a write.',
-      'By then us-west-2 was the primary and took writes.',
+      'By then, us-west-2 was the primary and was accepting writes.',
     ],
   });
 });

@@ -20,8 +20,8 @@ const reportAfter = (end: Partial<Step>) => {
 const declined = { Error: 'ApprovalDeclined', Cause: 'bob: YOUR REASON' };
 
 test.each<[string, Partial<Step>, string]>([
-  ['is still open', {}, 'A request for approval went unanswered for 13 s.'],
-  ['expired', { to: at(20), error: { Error: 'States.Timeout' } }, 'A request for approval went unanswered for 8 s.'],
+  ['is still open', {}, 'An approval request went unanswered for 13 s.'],
+  ['expired', { to: at(20), error: { Error: 'States.Timeout' } }, 'An approval request went unanswered for 8 s.'],
   [
     'was declined',
     { to: at(20), error: declined },
@@ -32,7 +32,7 @@ test.each<[string, Partial<Step>, string]>([
     { to: at(20), error: { ...declined, Cause: 'false alarm' } },
     'An approver (“false alarm”) declined the failover to eu-central-1, 8 s after the request.',
   ],
-  ['was declined afterwards', { to: at(300), error: declined }, 'A request for approval went unanswered for 13 s.'],
+  ['was declined afterwards', { to: at(300), error: declined }, 'An approval request went unanswered for 13 s.'],
 ])("the report tells of another run's request that %s", (_, end, sentence) => {
   const { json, html } = reportAfter(end);
   expect(json.verdict.sentences).toContain(`${sentence} ada started the failover.`);

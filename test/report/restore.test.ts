@@ -65,7 +65,7 @@ test('the report of a restore has the age of the data, the missing keys, and the
     people: [{ who: 'ada', did: 'started the restore (name not verified): the Region is lost' }],
   });
   expect(json.published.find(({ where }) => where === west)?.after?.about).toBe('us-west-2, epoch 2');
-  expect(json.happenings.map(({ what }) => what)).toContain('The run waits until the cluster has loaded the backup');
+  expect(json.happenings.map(({ what }) => what)).toContain('The run waits for the cluster to load the backup');
   expect(html).toContain('10:00:10 UTC. Later writes are lost');
 });
 
@@ -95,7 +95,7 @@ test.each([
   });
 });
 
-const lost = { region: east, condition: 'unseen', detail: 'us-east-1 does not answer' };
+const lost = { region: east, condition: 'unseen', detail: 'us-east-1 is not responding' };
 const downSince = isoOf(at(-290));
 
 /** The report of that restore, if it began with these facts, and ended with this result. */
@@ -150,13 +150,13 @@ test('it says that it lacks the restart, as long as one service has not followed
   const services = [serviceIn(west, 'follows', 1010), serviceIn(east, 'rolling', 820)];
   expect(reportAfter({ inUse: { ...lost, condition: 'dead' }, downSince }, {}, { services }).figures[0]).toMatchObject({
     value: '18 min 20 s',
-    note: 'until the cache accepted writes, without the restart of the ECS services',
+    note: 'until the cache accepted writes, excluding the ECS service restarts',
   });
 });
 
 test('it is not claimed for the clients of a DNS record that was not changed', () => {
   const { verdict, waits } = reportAfter({ inUse: lost, downSince }, { degraded: ['the DNS record was not changed'] });
-  expect(verdict.sentences[0]).toMatch(/Clients that use DNS waited longer/);
+  expect(verdict.sentences[0]).toMatch(/DNS clients waited longer/);
   expect(waits).toMatchObject([{ who: 'Clients that read Parameter Store' }]);
 });
 

@@ -46,7 +46,7 @@ test('the demo gets a service for each cache that the command reads', () => {
 test.each([
   [{ cache: 'catalog' }, /^backups\.catalog: without services, nothing restarts your application: add ecsServices/],
   [{ env: ['A=catalog/primary'] }, /^backups\.catalog\.ecsServices: .* list sandbox\/application in us-east-1$/],
-  [{ cache: 'carts' }, /^--cache: no datastore or cache is called 'carts'; there is sessions, catalog$/],
+  [{ cache: 'carts' }, /^--cache: unknown datastore or cache 'carts'; there is sessions, catalog$/],
   [{ env: ['A=carts/port'] }, /^--env A=carts\/port: no datastore or cache/],
   [{ env: ['A=configuration'] }, /^--env A=configuration: sessions has only primary, reader, port, /],
   [{ env: ['A'] }, /^--env takes VARIABLE=parameter/],

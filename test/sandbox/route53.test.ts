@@ -67,7 +67,7 @@ test.each<[string, Change[], ...string[]]>([
     `Tried to create resource record set [name='${name('sessions')}', type='CNAME'] but it already exists`,
   ],
   [
-    'a DELETE of what is not there',
+    'a DELETE of what is missing',
     [['DELETE', txt('1')]],
     `Tried to delete resource record set [name='${name('_failover.sessions')}', type='TXT'] but it was not found`,
   ],

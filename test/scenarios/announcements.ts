@@ -55,7 +55,7 @@ export const announcements: readonly Scenario[] = [
     play: async (stage) => {
       const { caches, preferred: region } = stage;
       caches.overwriteKey(stage.primary, '999999999999 us-east-1');
-      await untilPaged(stage, 'No higher epoch is left', 130 * second);
+      await untilPaged(stage, 'No higher epoch is available', 130 * second);
       losePrimary(stage);
       await untilPublished(stage);
       await untilKey(stage, { region, value: '999999999999 us-west-2', within: 2 * second });
@@ -72,7 +72,7 @@ export const announcements: readonly Scenario[] = [
     play: async (stage) => {
       stage.network.blackout(stage.preferred);
       stage.caches.overwriteKey(stage.primary, '2 us-west-2');
-      await untilPaged(stage, 'holds the higher epoch "2 us-west-2" instead of "1 us-east-1"', 5 * minute);
+      await untilPaged(stage, 'contains the higher epoch "2 us-west-2" instead of "1 us-east-1"', 5 * minute);
       await untilKey(stage, { value: '2 us-west-2' });
     },
     expect: { promotions: 0, primary: 'us-east-1', pages: ['PrimaryNotAnnounced'] },

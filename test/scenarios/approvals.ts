@@ -49,7 +49,7 @@ export const approvals: readonly Scenario[] = [
   {
     name: 'approval-late',
     about:
-      'People approve after the request has expired and the outage is over: the answer is refused, and nothing is promoted.',
+      'People approve after the request has expired and the outage has ended: the answer is refused, and nothing is promoted.',
     policy: { automation: 'approve', approval: 120 },
     play: async (stage) => {
       await loseAndBeAsked(stage);

@@ -53,7 +53,7 @@ export const backups: readonly Scenario[] = [
   {
     name: 'restore-in-the-other-region',
     about:
-      'The Region of a cache without a standby is lost: people restore its last backup in the other one, and clients follow. When that Region returns, SNS refuses its first pages, and Route 53 cannot be changed yet. A page says when the DNS record follows.',
+      'The Region of a cache without a standby is lost: people restore its last backup in the other one, and clients follow. When that Region returns, SNS refuses its first pages, and Route 53 cannot be changed yet. A page says when DNS record updated.',
     shape: 'backups',
     play: async (stage) => {
       await backUp(stage);
@@ -69,7 +69,7 @@ export const backups: readonly Scenario[] = [
       mend();
       await untilPaged(stage, 'clients use us-west-2');
       stage.network.route53('up');
-      await untilPaged(stage, 'OK: catalog in us-west-2: the DNS record follows', 5 * minute);
+      await untilPaged(stage, 'OK: catalog in us-west-2: DNS record updated', 5 * minute);
       await stage.advance(5 * minute);
     },
     expect: { pages: ['RESTORED: catalog in us-west-2', 'clients use us-west-2'] },
@@ -111,12 +111,12 @@ export const backups: readonly Scenario[] = [
       await untilPaged(stage, 'CLIENTS MOVED: catalog in us-east-1');
       await stage.advance(3 * minute);
     },
-    expect: { promotions: 0, pages: ['The parameter in us-east-1 now points to us-west-2 too'] },
+    expect: { promotions: 0, pages: ['The parameter in us-east-1 now also points to us-west-2'] },
   },
   {
     name: 'record-of-a-cache-edited',
     about:
-      'Somebody edits the parameter of a backed-up cache, in one Region after the other: no Region spreads it. What the Regions cannot repair, they page; backups go on meanwhile, and the request of the page repairs it.',
+      'Somebody edits the parameter in a backed-up cache, in one Region after the other: no Region spreads it. What the Regions cannot repair, they page; backups go on meanwhile, and the request of the page repairs it.',
     shape: 'backups',
     play: async (stage) => {
       await backUp(stage);

@@ -86,7 +86,7 @@ export const byHand: readonly Scenario[] = [
   {
     name: 'promoted-by-hand-while-observing',
     about:
-      'The switch is at `observe` when the primary Region is lost and people promote by hand: nothing is published, and people are paged.',
+      'The switch is at `observe` when the primary Region is lost and people promote by hand: no endpoint is published, and people are paged.',
     play: async (stage) => {
       for (const region of stage.regions) await stage.people.turnSwitch(region, 'observe');
       losePrimary(stage);

@@ -30,7 +30,7 @@ export const caches: readonly Scenario[] = [
     play: async (stage) => {
       const before = stage.see.pages().length;
       stage.caches.kill(stage.preferred);
-      await untilPaged(stage, 'StandbyDown: the cache in us-west-2 does not answer', 6 * minute);
+      await untilPaged(stage, 'StandbyDown: the cache in us-west-2 is not responding', 6 * minute);
       await staysFor(stage, 5 * minute);
       stage.caches.restart(stage.preferred);
       await untilPaged(stage, 'StandbyDown is over', 6 * minute);

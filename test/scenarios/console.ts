@@ -42,7 +42,7 @@ export const inTheConsole: readonly Scenario[] = [
       const [old] = await nextInputs(stage);
       const [line] = await nextInputs(stage);
       await answer({ ...old, by: 'ann' }, /^FAILED This is not the id of the open request\. .* UTC\.$/);
-      await answer({ ...line }, /^FAILED Put your own name into "by"/);
+      await answer({ ...line }, /^FAILED Enter your own name in "by"/);
       await answer({ ...line, by: 'ann', declined: true }, /^FAILED the input: Unrecognized key: "declined"/);
       await answer({ ...line, by: 'ann', datastore: 'session' }, /^FAILED no datastore is called "session"/);
       await answer({ ...line, by: 'ann', dryRun: true }, /^SUCCEEDED \{"summary":"Dry run: ann would approve/);
@@ -65,7 +65,7 @@ export const inTheConsole: readonly Scenario[] = [
       const request = { override: ['DataStillArriving', 'TooFewConfirmations', 'NotPersistent'], requestedBy: 'ada' };
       await stage.people.start(stage.preferred, request);
       const [first, decline] = await nextInputs(stage);
-      await answer({ ...first, by: 'Ada' }, /^FAILED Ada started this run, so somebody else must approve it\.$/);
+      await answer({ ...first, by: 'Ada' }, /^FAILED Ada started this run, so a different person must approve it\.$/);
       await answer({ ...decline, by: 'ada' }, /^SUCCEEDED \{"summary":"ada declined the failover/);
       await stage.advance(minute);
       await answer({ ...first, by: 'bob' }, /^FAILED The request was declined already/);
@@ -73,7 +73,10 @@ export const inTheConsole: readonly Scenario[] = [
       const stopped = await stage.people.start(stage.preferred, request);
       const [second] = await nextInputs(stage);
       await stage.people.stop(stopped);
-      await answer({ ...second, by: 'bob' }, /^FAILED The run has an answer already, or has ended\. See https:/);
+      await answer(
+        { ...second, by: 'bob' },
+        /^FAILED The run has already received a response or has ended\. See https:/,
+      );
 
       await stage.people.start(stage.preferred, request);
       const [third] = await nextInputs(stage);
@@ -134,7 +137,8 @@ export const inTheConsole: readonly Scenario[] = [
 
 export const failbackWaits: Scenario = {
   name: 'failback-waits-for-the-change',
-  about: 'Right after a move, gdf offers to wait until ElastiCache has finished. It then moves the primary home.',
+  about:
+    'Right after a move, gdf offers to wait until ElastiCache has finished. It then fails back to the home Region.',
   play: async (stage) => {
     Object.assign(stage.elasticache.delays, { promotionSettled: 4 * minute });
     await mustSay(stage, 'gdf switchover', { status: 0, words: /us-west-2 is the primary/ });

@@ -24,7 +24,7 @@ const acknowledge = async (
 export const cooldowns: readonly Scenario[] = [
   {
     name: 'cooldown-ends-while-it-is-bad',
-    about: 'The new primary is lost within the cooldown and stays lost: it is replaced once the cooldown is over.',
+    about: 'The new primary is lost within the cooldown and stays lost: it is replaced once the cooldown has ended.',
     policy: { cooldown: 1200 },
     play: async (stage) => {
       await replaced(stage);

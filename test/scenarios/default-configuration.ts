@@ -56,6 +56,6 @@ export const defaultConfiguration: readonly Scenario[] = [
       await stage.people.decline(stage.preferred, 'ann');
       await staysFor(stage, minute);
     },
-    expect: { promotions: 0, pages: ['Whether clients can write is not known', 'Risk of a failover'] },
+    expect: { promotions: 0, pages: ['Unknown whether clients can write', 'Risk of a failover'] },
   }),
 ];

@@ -152,7 +152,7 @@ export const elasticaches: readonly Scenario[] = [
       if (stage.see.pages().some(({ detail }) => String(detail?.subject).startsWith('APPROVE?')))
         throw new Error('people were asked for a promotion that is under way');
     },
-    expect: { promotions: 1, primary: 'us-west-2', pages: ['the promotion was called, and may still finish'] },
+    expect: { promotions: 1, primary: 'us-west-2', pages: ['the promotion was requested and may still complete'] },
   },
   {
     name: 'role-shown-before-writes',

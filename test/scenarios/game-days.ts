@@ -80,7 +80,7 @@ export const gameDays: readonly Scenario[] = [
     expect: {
       promotions: 1,
       primary: away,
-      pages: ['us-west-2 is the primary, and took the last write', 'To move the primary home'],
+      pages: ['us-west-2 is the primary and accepted the last test write', 'To fail back to the home Region'],
     },
   },
   {

@@ -17,7 +17,7 @@ export const journals: readonly Scenario[] = [
   },
   {
     name: 'first-deploy-while-the-primary-is-black',
-    about: 'Nothing was ever published, and the primary Region is down: nothing is published or promoted.',
+    about: 'Nothing was ever published, and the primary Region is down: no endpoint is published or promoted.',
     play: async (stage) => {
       await forgetEverything(stage);
       losePrimary(stage);

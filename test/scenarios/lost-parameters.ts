@@ -26,7 +26,7 @@ const loseAndGetBack = async (stage: Stage, region: string, text?: string): Prom
 export const parameterOfACacheLost: Scenario = {
   name: 'parameter-of-a-cache-lost',
   about:
-    'After a restore, a parameter is deleted, garbled or rolled back while the other Region does not answer: each Region puts back what it had.',
+    'After a restore, a parameter is deleted, garbled or rolled back while the other Region is not responding: each Region puts back what it had.',
   shape: 'backups',
   play: async (stage) => {
     await start(stage, home, 'backup');

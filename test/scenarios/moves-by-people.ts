@@ -100,7 +100,7 @@ export const movesByPeople: readonly Scenario[] = [
       stage.network.heal(stage.primary);
       stage.network.cut(stage.primary, stage.preferred);
       await stage.people.start(stage.primary, {});
-      await untilPaged(stage, 'us-east-1 may not be the primary any more: us-west-2 has published itself', 5 * minute);
+      await untilPaged(stage, 'us-east-1 may no longer be the primary: us-west-2 has published itself', 5 * minute);
       await stage.advance(2 * minute);
       if (!stage.see.record()?.includes('usw2')) throw new Error('the DNS record leads to the old primary');
     },
@@ -118,7 +118,7 @@ export const movesByPeople: readonly Scenario[] = [
       stage.network.heal(stage.primary);
       await stage.advance(2 * minute);
       await stage.people.start(stage.primary, {});
-      await untilPaged(stage, 'us-east-1 may not be the primary any more: us-west-2 has published itself', 5 * minute);
+      await untilPaged(stage, 'us-east-1 may no longer be the primary: us-west-2 has published itself', 5 * minute);
       await stage.advance(5 * second);
       if (stage.see.published(stage.primary)?.epoch.counter !== 1)
         throw new Error('a plain run published the old primary');

@@ -83,7 +83,7 @@ const approveAfter =
 
 const passed = {
   ends: [2, home],
-  pages: ['published 0 s. No acknowledged write was lost.', 'Acknowledge the failover'],
+  pages: ['published 0 s. No acknowledged writes were lost.', 'Acknowledge the failover'],
 } as const;
 const unmoved = [0, home] as const;
 const defaults = { shape: 'default', gameDays: true, policy: { persistence: 120, lossLimit: 180 } } as const;
@@ -121,7 +121,7 @@ export const outageDays: readonly Scenario[] = [
       await untilPaused(stage);
       const gdf = openGdf(stage);
       const { result } = await gdf.run('gdf status sessions').finally(gdf.close);
-      if (!/cannot write: a game day has paused.*A game day is at work.*gives up at/s.test(result))
+      if (!/cannot write: a game day has paused.*A game day is in progress.*gives up at/s.test(result))
         throw new Error(result);
       await untilAsked(stage);
       await stage.people.decline(away, 'bob');
@@ -129,7 +129,7 @@ export const outageDays: readonly Scenario[] = [
     ends: unmoved,
     pages: [
       'The failover was declined.',
-      'No acknowledged write was lost.',
+      'No acknowledged writes were lost.',
       'The cache accepts writes: a test write passed at the end',
     ],
   }),
@@ -155,7 +155,7 @@ export const outageDays: readonly Scenario[] = [
       await stage.people.approve(away, 'bob');
     },
     ends: unmoved,
-    pages: ['DataStillArriving', 'No acknowledged write was lost.'],
+    pages: ['DataStillArriving', 'No acknowledged writes were lost.'],
   }),
   day('-limit-before-the-call', 'The limit passes between the last check and the call, which is then followed.', {
     during: async (stage) => {
@@ -219,7 +219,7 @@ export const outageDays: readonly Scenario[] = [
       await stage.people.stop(arn);
     },
     ends: [1, away],
-    pages: ['If it had an outage, writes may be lost'],
+    pages: ['If the game day included an outage, writes may be lost'],
   }),
   day('-blind-at-the-limit', 'Nothing says whether the last approval led to a call: the primary stays paused.', {
     during: async (stage) => {
@@ -253,7 +253,7 @@ export const outageDays: readonly Scenario[] = [
   day('-replication-goes-on', 'A pause does not stop replication: the outage cannot be played, and nothing moves.', {
     arrange: ({ caches }) => Object.assign(caches.behaviour, { pausedSecondary: 'goes-on' }),
     ends: unmoved,
-    pages: ['GAME DAY: sessions in us-west-2: could not be played', 'did not stop replication'],
+    pages: ['GAME DAY: sessions in us-west-2: could not be simulated', 'did not stop replication'],
   }),
   day('-link-closes', 'The secondary copies everything again in the pause, so data arrives.', {
     during: async (stage) => {
@@ -269,7 +269,7 @@ export const outageDays: readonly Scenario[] = [
       stage.caches.nemesis.failoverWithin(stage.caches.clusterIn(home));
     },
     ends: unmoved,
-    pages: ['restarted, or was replaced', 'Whether the caches kept every write is not known'],
+    pages: ['restarted, or was replaced', 'It is unknown whether the caches kept every write'],
   }),
   day(
     '-primary-node-replaced-after-the-call',
@@ -278,7 +278,7 @@ export const outageDays: readonly Scenario[] = [
       arrange: ({ elasticache }) => Object.assign(elasticache.behaviour, { healthChecks: 'write' }),
       during: approveAfter(0),
       ends: [1, away],
-      pages: ['Acknowledged writes may be lost.', 'To move the primary home'],
+      pages: ['Acknowledged writes may be lost.', 'To fail back to the home Region'],
     },
   ),
   day('-then-home-is-lost', 'Home is really lost while people are asked: a failover follows, and nothing moves home.', {
@@ -307,14 +307,14 @@ export const outageDays: readonly Scenario[] = [
       withdraw({ region: away, function: 'PromoteRegion' }, (each) => /FailoverGlobal/.test(JSON.stringify(each))),
     during: approveAfter(0),
     ends: unmoved,
-    pages: ['A real failover may be refused as well'],
+    pages: ['A real failover may be rejected too'],
   }),
   day('-one-shard-refuses', 'One shard of the secondary may not be paused: no shard stays paused.', {
     shape: 'shards',
     gameDays: true,
     arrange: ({ caches }) => caches.nemesis.ail({ ...caches.clusterIn(away), shard: 1 }, 'no-pause'),
     ends: unmoved,
-    pages: ['could not be played', 'the secondary could not be paused'],
+    pages: ['could not be simulated', 'the secondary could not be paused'],
   }),
   day('-beside-another-version', 'Home does not say which version it runs: the game day does not begin.', {
     arrange: ({ withdraw }) =>

@@ -123,7 +123,7 @@ export const replacedPrimaries: readonly Scenario[] = [
       await stage.people.start(primary);
       await untilKey(stage, { value: `2 ${primary}`, within: minute });
       await mustSay(stage, 'gdf acknowledge sessions', { status: 0, words: /acknowledges/ });
-      await untilPaged(stage, 'an acknowledgement says that us-west-2 has taken over', 4 * minute);
+      await untilPaged(stage, 'an acknowledgement indicates that us-west-2 has taken over', 4 * minute);
       await untilKey(stage, { value: `2 ${primary}` });
     },
     expect: { promotions: 1, primary: 'us-west-2' },

@@ -6,7 +6,7 @@ export const requests: readonly Scenario[] = [
   {
     name: 'dry-run-during-an-outage',
     about:
-      'A person starts a dry run in calm, and another one while the primary Region is lost and the switch is at `observe`: nothing is changed.',
+      'A person starts a dry run the automation switch in calm, and another one while the primary Region is lost and is at `observe`: nothing is changed.',
     play: async (stage) => {
       await stage.people.start(stage.preferred, { mode: 'dry-run' });
       await stage.advance(minute);

@@ -7,7 +7,7 @@ import { losePrimary, minute, second, untilPaged, untilPublished, untilSettled }
 
 /** N32 and L11 judge every run. These scenarios add the exact number of restarts, and what people are told. */
 
-const follow = 'its ECS services follow';
+const follow = 'ECS services have the new endpoint';
 
 /** Throws unless the service of each Region was restarted so many times, in the order of the Regions. */
 const expectRestarts = ({ ecs, regions }: Stage, ...expected: readonly number[]): void => {

@@ -81,7 +81,7 @@ export const restoreTests: readonly Scenario[] = [
   scenario({
     name: 'restore-test-passes',
     about:
-      'Two people test a restore at once, of a cache with a password and cluster mode: one cluster is made as a real restore would, nothing is published, nobody is paged, and the cluster is deleted.',
+      'Two people test a restore at once, of a cache with a password and cluster mode: one cluster is made as a real restore would, no endpoint is published, nobody is paged, and the cluster is deleted.',
     shape: 'sharded-backups',
     play: async (stage) => {
       await backUp(stage);

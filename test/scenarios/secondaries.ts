@@ -79,7 +79,7 @@ export const secondaries: readonly Scenario[] = [
   {
     name: 'secondary-lacks-replicas',
     about:
-      'The caches demand two replicas, and have one in each Region. A dry run says so, and so does a page. After the promotion the page names the parameter, and the Region is published once it is lowered.',
+      'The caches demand two replicas, and have one in each Region. Dry run says so, and so does a page. After the promotion the page names the parameter, and the Region is published once it is lowered.',
     pace: { writeEveryMs: minute, lookEveryMs: minute },
     play: async (stage) => {
       const parameters = { 'min-replicas-to-write': '2' };

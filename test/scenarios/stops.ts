@@ -88,7 +88,7 @@ export const stops: readonly Scenario[] = [
   {
     name: 'stopped-while-people-are-asked',
     about:
-      'A person stops the run that asks for approval, and somebody answers the void request: a new run asks again, and that answer counts.',
+      'A person stops the run that will request approval, and somebody answers the void request: a new run asks again, and that answer counts.',
     policy: { automation: 'approve' },
     play: async (stage) => {
       losePrimary(stage);

@@ -54,7 +54,8 @@ export const switches: readonly Scenario[] = [
   },
   {
     name: 'switch-off-and-the-cache-returns-empty',
-    about: 'The primary cache is down while the switch is off, and comes back empty: the last page reports the loss.',
+    about:
+      'The primary cache is down while the automation switch is off, and comes back empty: the last page reports the loss.',
     play: async (stage) => {
       await stage.people.turnSwitch(stage.preferred, 'off');
       await stage.advance(5 * minute);
@@ -62,7 +63,7 @@ export const switches: readonly Scenario[] = [
       await untilPaged(stage, 'OutageIgnored');
       stage.caches.restart(stage.primary);
       await untilPaged(stage, 'The checks of us-west-2 have passed since', 6 * minute);
-      await untilPaged(stage, 'it came back empty', minute);
+      await untilPaged(stage, 'Repopulate it', minute);
     },
     expect: { promotions: 0, primary: 'us-east-1' },
   },
@@ -82,7 +83,7 @@ export const switches: readonly Scenario[] = [
       'The switch holds nonsense when the primary Region is lost: that counts as off, and nothing is promoted. After the outage, the switch gets a page of its own.',
     play: async (stage) => {
       await whileSwitch(stage, '{"automation":');
-      await untilPaged(stage, 'AutomationOff: the switch cannot be read', minute);
+      await untilPaged(stage, 'AutomationOff: the automation switch cannot be read', minute);
       stage.network.heal(stage.primary);
       await untilPaged(stage, 'SwitchUnreadable', 5 * minute);
     },

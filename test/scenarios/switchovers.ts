@@ -109,7 +109,7 @@ const where = (
   ...(expect && { expect }),
 });
 
-const nothingLost = { promotions: 1, primary: standby, pages: ['No acknowledged write was lost.'] };
+const nothingLost = { promotions: 1, primary: standby, pages: ['No acknowledged writes were lost.'] };
 
 /** Switchovers: people move a healthy primary. */
 export const switchovers: readonly Scenario[] = [
@@ -124,7 +124,7 @@ export const switchovers: readonly Scenario[] = [
     expect: {
       promotions: 1,
       primary: standby,
-      pages: ['SWITCHED OVER: sessions in us-west-2', 'No acknowledged write was lost.'],
+      pages: ['SWITCHED OVER: sessions in us-west-2', 'No acknowledged writes were lost.'],
     },
   },
   {
@@ -173,7 +173,7 @@ export const switchovers: readonly Scenario[] = [
       await untilPublished(stage);
       await stage.advance(minute);
     },
-    expect: { promotions: 1, primary: standby, pages: ['No acknowledged write was lost.'] },
+    expect: { promotions: 1, primary: standby, pages: ['No acknowledged writes were lost.'] },
   },
   {
     name: 'switchover-without-a-fence',
@@ -183,7 +183,7 @@ export const switchovers: readonly Scenario[] = [
       await untilPublished(stage);
       await stage.advance(minute);
     },
-    expect: { promotions: 1, primary: standby, pages: ['Acknowledged writes may be lost. The reason is below.'] },
+    expect: { promotions: 1, primary: standby, pages: ['Acknowledged writes may be lost. See the reason below.'] },
   },
   {
     name: 'switchover-tried-first',
@@ -196,8 +196,8 @@ export const switchovers: readonly Scenario[] = [
     expect: { promotions: 0, primary: home, pages: ['DRY RUN, nothing changed: sessions in us-west-2'] },
   },
   held('AlreadyPrimary', 'start it where the primary is already', () => {}, { to: home }),
-  held('AutomationOff', 'the switch is off', ({ people, preferred }) => people.turnSwitch(preferred, 'off')),
-  ails('FenceForbidden', 'the login may not pause clients', 'no-pause'),
+  held('AutomationOff', 'the automation switch is off', ({ people, preferred }) => people.turnSwitch(preferred, 'off')),
+  ails('FenceForbidden', 'the cache user does not have permission to pause clients', 'no-pause'),
   ails('EngineTooOld', 'the engine is older than 6.2.6', 'old-engine'),
   ails('CacheFull', 'the cache is full', 'oom'),
   held('FenceUnavailable', 'the run may not use FenceCache', (stage) =>
@@ -273,7 +273,7 @@ export const switchovers: readonly Scenario[] = [
     { promotionOrder: 'primary-first' },
     {
       about: 'the old one steps down before the new one takes writes: none is lost.',
-      expect: { promotions: 2, primary: home, pages: ['No acknowledged write was lost.'] },
+      expect: { promotions: 2, primary: home, pages: ['No acknowledged writes were lost.'] },
     },
   ),
   where(
@@ -294,7 +294,7 @@ export const switchovers: readonly Scenario[] = [
   ...interrupted('loses-the-new-primary', 'the Region that takes over is lost', ({ network }) =>
     network.blackout(standby),
   ),
-  ...interrupted('switched-off', 'the switch is turned off', ({ people, preferred }) =>
+  ...interrupted('switched-off', 'the automation switch is turned off', ({ people, preferred }) =>
     people.turnSwitch(preferred, 'off'),
   ),
 ];

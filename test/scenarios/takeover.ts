@@ -15,7 +15,7 @@ import {
 const [home, refuge, third] = ['us-east-1', 'us-west-2', 'eu-central-1'];
 const [name, record] = ['sessions-ha.example.internal', 'sessions.example.internal'];
 
-const stranded = (each: string): string => `Clients of ${each} do not reach the primary: DNS points to another host.`;
+const stranded = (each: string): string => `Clients of ${each} cannot reach the primary: DNS points to another host.`;
 const bothStranded = `${stranded(name)} ${stranded(record)}`;
 
 /** The sandbox's delay of a health check, and five seconds for the first failure of the change. */
@@ -82,7 +82,9 @@ const rows: readonly Scenario[] = [
     expect: {
       promotions: 1,
       primary: refuge,
-      pages: [`Clients of ${name} and of ${record} follow after about a minute plus the DNS TTL.`],
+      pages: [
+        `Clients that use ${name} and of ${record} will pick up the new endpoint in about a minute plus the DNS TTL.`,
+      ],
     },
   },
   {
@@ -108,10 +110,10 @@ const rows: readonly Scenario[] = [
       promotions: 1,
       primary: refuge,
       pages: [
-        `The cache accepts writes: ${refuge} is the primary, and a test write passed. Clients of ${name} follow after about a minute plus the DNS TTL. Clients of ${record} do not reach the primary`,
+        `The cache accepts writes: ${refuge} is the primary, and a test write succeeded. Clients that use ${name} will pick up the new endpoint in about a minute plus the DNS TTL. Clients of ${record} cannot reach the primary`,
         `If any client still uses ${record}, point it to ${name}.`,
         // Once the name has followed, line 1 excepts only the clients of the record.
-        `The cache accepts writes: a test write passed on every shard of ${refuge}. ${stranded(record)}\n`,
+        `The cache accepts writes: a test write succeeded on every shard in ${refuge}. ${stranded(record)}\n`,
       ],
     },
   },
@@ -131,7 +133,7 @@ const rows: readonly Scenario[] = [
       promotions: 2,
       primary: home,
       pages: [
-        `The cache accepts writes: ${home} is the primary, and a test write passed. Clients of ${name} do not reach the primary: the flag still points them to the refuge.\n`,
+        `The cache accepts writes: ${home} is the primary, and a test write succeeded. Clients of ${name} cannot reach the primary: the takeover flag still points them to the takeover Region.\n`,
       ],
     },
   },
@@ -158,7 +160,7 @@ const rows: readonly Scenario[] = [
     play: async (stage) => {
       afterStep(stage, { step: 'PromoteRegion' }, () => stage.people.stop(runningIn(stage)));
       await takeOver(stage);
-      await untilPaged(stage, `Clients of ${record} do not reach the primary`, 3 * minute);
+      await untilPaged(stage, `Clients of ${record} cannot reach the primary`, 3 * minute);
     },
     expect: { promotions: 1, primary: refuge },
   },
@@ -238,7 +240,7 @@ const rows: readonly Scenario[] = [
       await untilPaged(stage, 'NameLeadsElsewhere is over', 6 * minute);
       await stage.people.turnSwitch(refuge, undefined);
     },
-    expect: { promotions: 0, primary: home, pages: ['the flag still points them to the refuge'] },
+    expect: { promotions: 0, primary: home, pages: ['the takeover flag still points them to the takeover Region'] },
   },
   {
     name: 'takeover-while-s3-hangs',
@@ -260,7 +262,7 @@ const rows: readonly Scenario[] = [
       // The hourly check may have passed just before.
       await untilPaged(stage, 'FlagUnseen', 80 * minute);
       losePrimary(stage);
-      await untilPaged(stage, 'the flag is raised, and Route 53 does not follow it', 8 * minute);
+      await untilPaged(stage, 'the flag is raised, but Route 53 is not acting on it', 8 * minute);
       show();
       await untilNameLeadsTo(stage, refuge, followsWithin);
     },

@@ -71,7 +71,7 @@ export const trials: readonly Scenario[] = [
       ...{ writableSeconds: 20, rolesShownSeconds: 45, modifyingSeconds: 70, otherRegionSeconds: 15 },
       clusterSecondaryReads: null,
     },
-    says: /Acknowledged the failover as ada.*This needs no action.*writes are taken +2\d s +40 s +differs/s,
+    says: /Acknowledged the failover as ada.*No action is needed.*writes are taken +2\d s +40 s +differs/s,
   }),
   trial(
     'in-cluster-mode',
@@ -94,7 +94,7 @@ export const trials: readonly Scenario[] = [
     arrange: ({ caches }) => Object.assign(caches.behaviour, { secondaryAddsTimestamps: true }),
     status: 1,
     answers: { pauseStopsReplication: true, stoppedOffsetIsStill: false },
-    says: /could not be played.*The trial did not pass/s,
+    says: /could not be simulated.*The trial did not pass/s,
   }),
   trial('secondary-says-master', 'reports the role, and pauses no secondary.', {
     arrange: ({ caches, advance }) => {

@@ -134,7 +134,7 @@ const nights: readonly Scenario[] = [
   },
   {
     name: 'moves-by-others-are-told',
-    about: 'Another tool changes the DNS record, and later moves the primary. Each is paged once, and wakes nobody.',
+    about: 'Another tool updates the DNS record, and later moves the primary. Each is paged once, and wakes nobody.',
     play: waking(nobody, async (stage) => {
       await stage.people.editRecord(stage.see.host(stage.preferred));
       await untilPaged(stage, 'RecordMoved is over', 8 * minute);

@@ -31,7 +31,7 @@ export const wholeRegion: readonly Scenario[] = [
       await expectEvacuation(stage, {
         status: 0,
         says: [
-          /sessions +us-west-2 +not needed: a run is at work/,
+          /sessions +us-west-2 +not needed: a run is in progress/,
           /only standby is in us-east-1: orders\./,
           /sessions +us-west-2 +can write +lossless.*\ncarts +us-west-2 +can write +lossless/,
           /evacuate us-west-2 sessions carts --region us-east-1/,
@@ -53,7 +53,7 @@ export const wholeRegion: readonly Scenario[] = [
       await expectEvacuation(stage, {
         order: { allowStaleDns: true },
         status: 1,
-        says: [/carts +us-west-2 +passed; the clients of DNS stay behind/, /2 of 2 datastores left us-east-1/],
+        says: [/carts +us-west-2 +passed; DNS clients will not follow/, /2 of 2 datastores left us-east-1/],
       });
       await stage.advance(4 * minute);
       const order = { from: west, names: ['sessions', 'carts'], region: east };
@@ -123,7 +123,7 @@ export const wholeRegion: readonly Scenario[] = [
     play: async (stage) => {
       stage.network.cut(east, west);
       await stage.until('a run asks', () => questionsOf(stage) === 1, { within: 5 * minute });
-      const says = [/^sessions: The cache accepts writes: a test write to us-east-1 passed/, /sessions stays open/];
+      const says = [/^sessions: The cache accepts writes: a test write to us-east-1 succeeded/, /sessions stays open/];
       await expectAnswer(stage, { by: 'ada', status: 1, says });
       await expectAnswer(stage, { by: 'ada', decline: true, status: 0, says: [/sessions +can write +\d+ s ago/] });
     },

@@ -31,7 +31,7 @@ test('a move does not take the backup that another run began in the same minute'
     await stage.people.start(home, { datastore: undefined, cache: 'catalog' }, { workflow: 'backup' });
     await stage.advance(20_000);
     await stage.caches.write(home, 'last');
-    expect(await gdf(move)).toMatchObject(saying(0, /A new backup follows/));
+    expect(await gdf(move)).toMatchObject(saying(0, /Taking a new backup/));
     expect(stage.see.holds(away, 'last')).toBe(true);
     expect(await gdf(`${move} --region ${home}`)).toMatchObject(saying(2, /add this to backups.catalog.restore/));
   }));
@@ -42,7 +42,7 @@ test('a move stops if somebody deletes the cluster for a rollback meanwhile', ()
     await untilCall(stage, 'elasticache:CreateReplicationGroup');
     expect(await gdf(move)).toMatchObject(saying(1, /a restore has been running/));
     await stage.people.deleteCluster(home);
-    expect(await moving).toMatchObject(saying(1, /catalog-use1 was deleted or replaced meanwhile/));
+    expect(await moving).toMatchObject(saying(1, /catalog-use1 was deleted or replaced in the meantime/));
     expect(inUse(stage)).toBe(home);
   }));
 

@@ -34,15 +34,17 @@ test('among several caches, only the one whose backup has mostly expired stands 
     await stage.advance(2 * minuteMs);
     const grouped = pageWith(stage, /^ALARM: 3 caches/);
     expect(grouped).toMatch(
-      /\ncatalog: the backup is \d+ min old, and would bring back at most \d+ keys.*\nlegacy: [^,]*\n/,
+      /\ncatalog: the backup is \d+ min old, and would recover at most \d+ keys.*\nlegacy: [^,]*\n/,
     );
     const { text } = await gdf('gdf restore --all --dry-run');
-    expect(text).toMatch(/\ncatalog:\n {2}Most of the backup has expired: a restore brings back at most \d+ keys/);
+    expect(text).toMatch(
+      /\ncatalog:\n {2}Most keys in the backup have expired, so a restore recovers at most \d+ keys/,
+    );
     expect(text).not.toMatch(/have a TTL|lacks all later writes/);
   }));
 
 test.each([
-  ['answers', undefined, /The last good backup is \d+ min old\. A restore would bring back at most \d+ keys/],
+  ['answers', undefined, /The last good backup is \d+ min old\. A restore would recover at most \d+ keys/],
   ['denies the read', 'deny', /To see how old the last backup is/],
   ['does not answer', 'timeout-before', /To see how old the last backup is/],
 ] as const)('the page of an outage comes in time if S3 %s', (_, kind, words) =>

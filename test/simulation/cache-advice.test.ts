@@ -27,12 +27,12 @@ test('a full cache keeps its clients, whoever starts a restore', () =>
 
 test('whoever would move clients back to a full cluster reads that first', () =>
   told('cache', async (stage, gdf) => {
-    const warning = /catalog-use1 in us-east-1 holds \d+ keys? now, but answers OOM/;
+    const warning = /catalog-use1 in us-east-1 currently holds \d+ keys?, but answers OOM/;
     stage.caches.nemesis.ail({ ...stage.caches.clusterIn(home), nodes: 'all' }, 'oom');
     await gdf('gdf restore --fresh');
     stage.caches.kill(away);
     await stage.advance(6 * minuteMs);
-    expect(pagesOf(stage)).toMatch(/move the clients to catalog-use1 once it takes writes/);
+    expect(pagesOf(stage)).toMatch(/move the clients to catalog-use1 once it accepts writes/);
     expect(await gdf(`gdf restore --existing --region ${home} --dry-run`)).toMatchObject(saying(0, warning));
   }));
 
@@ -47,7 +47,7 @@ test('the page of an outage has the command that moves clients to an outdated cl
     const [checking = '', accepting = ''] = page.match(/^gdf restore .*--existing.*$/gm) ?? [];
     expect(await gdf(checking)).toMatchObject(saying(1, /catalog-use1 lacks the writes since/));
     expect(page).toMatch(/the run stops if.*:\ngdf restore .*--existing\n/);
-    expect(await gdf(accepting)).toMatchObject(saying(0, /The request accepts that catalog-use1 lacks/));
+    expect(await gdf(accepting)).toMatchObject(saying(0, /The request accepts this risk: catalog-use1 lacks/));
     expect(stage.see.published(home)?.primaryRegion).toBe(home);
   }));
 
@@ -58,7 +58,7 @@ test('with one dead shard, pages say that the others still have their data', () 
     await stage.advance(5 * minuteMs);
     await gdf('gdf restore');
     await stage.advance(2 * minuteMs);
-    expect(pagesOf(stage)).toMatch(/Other shards still answer.*not every shard answers/s);
+    expect(pagesOf(stage)).toMatch(/Other shards are still responding.*some shards are not responding/s);
   }));
 
 test('behind a cut link, gdf moves clients only with --existing, and says what it sees', () =>
@@ -71,7 +71,7 @@ test('behind a cut link, gdf moves clients only with --existing, and says what i
     expect(await gdf('gdf restore --keep-clients')).toMatchObject(saying(0, /keeps them in us-east-1/));
     expect(inUse(stage)).toBe(home);
     expect(await gdf('gdf restore --existing')).toMatchObject(
-      saying(0, /gdf sees that the cache in us-east-1 has its data/),
+      saying(0, /gdf detects that the cache in us-east-1 still has its data/),
     );
     await stage.advance(5 * minuteMs);
     expect(pagesOf(stage)).toMatch(/^(?!.*RecordNotChanged).*Keep writers away from catalog-use1/s);
@@ -86,10 +86,10 @@ test('while a rollback runs, nothing advises or starts a second restore', () =>
     await stage.advance(minuteMs);
     expect(await gdf('gdf status')).toMatchObject(saying(1, /Wait for the restore.*has been running in us-east-1/));
     expect(await gdf('gdf restore')).toMatchObject(
-      saying(1, /^(?!.*S3 has not copied).*a restore is under way in us-east-1/s),
+      saying(1, /^(?!.*S3 has not copied).*a restore is in progress in us-east-1/s),
     );
     const dryRun = await gdf(`gdf restore --region ${home} --dry-run`);
-    expect(dryRun).toMatchObject(saying(0, /Wait for the restore that is running(?!.*gdf restore)/s));
+    expect(dryRun).toMatchObject(saying(0, /Wait for the running restore(?!.*gdf restore)/s));
     await stage.advance(6 * minuteMs);
     expect(pagesOf(stage)).toMatch(/^(?!.*gdf restore).*Wait for the restore.*RESTORED/s);
   }));

@@ -74,7 +74,7 @@ test('gdf ready names what the hourly check has seen, until a backup has it', ()
   told('sharded-spares', async (stage, gdf) => {
     await stage.elasticache.addShard(stage.caches.clusterIn(home));
     await stage.advance(hourMs);
-    expect(await gdf('gdf ready catalog')).toMatchObject(saying(0, /has grown since the backup.*Make a new backup/s));
+    expect(await gdf('gdf ready catalog')).toMatchObject(saying(0, /has grown since the backup.*Create a new backup/s));
     await gdf('gdf backup catalog');
     await stage.advance(5 * minuteMs);
     expect((await gdf('gdf ready catalog')).text).not.toMatch(/has grown/);

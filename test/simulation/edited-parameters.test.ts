@@ -159,7 +159,7 @@ test('gdf status believes no edit, also while automation is off', () =>
     await stage.people.turnSwitch(east, 'off');
     await edit(stage, east, [host, separated]);
     const before = await gdf('gdf status sessions');
-    expect(before).toEqual(expect.objectContaining(saying(1, /parameter of us-east-1 do not reach the primary/)));
+    expect(before).toEqual(expect.objectContaining(saying(1, /parameter of us-east-1 cannot reach the primary/)));
     expect(before.text).not.toMatch(/rebuild|stranger|Wait for the restart/);
     await stage.advance(3 * minuteMs);
     const subjects = stage.see.pages(east).map(({ detail }) => String(detail?.subject).split(': ').at(-1));
@@ -181,7 +181,7 @@ test.each([
     await edit(stage, west, edits);
     const status = await gdf('gdf status catalog');
     expect(status).toEqual(
-      expect.objectContaining(saying(1, /parameter of us-west-2 do not reach the cluster in use/)),
+      expect.objectContaining(saying(1, /parameter of us-west-2 cannot reach the active cluster/)),
     );
     expect(status.text).toMatch(/ParameterEdited.*us-west-2 +none +not valid/s);
   }),
@@ -210,7 +210,9 @@ test('a false acknowledgement that names a silent Region is paged, and moves no 
     await stage.people.putParameter(east, '/failover/sessions/acknowledged', JSON.stringify(value));
     await stage.advance(5 * minuteMs);
     const messages = stage.see.pages(east).map(({ detail }) => detail?.message);
-    expect(messages).toContainEqual(expect.stringContaining('an acknowledgement says that us-west-2 has taken over'));
+    expect(messages).toContainEqual(
+      expect.stringContaining('an acknowledgement indicates that us-west-2 has taken over'),
+    );
     expect(stage.see.published(east)).toEqual(before);
   }));
 

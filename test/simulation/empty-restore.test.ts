@@ -92,8 +92,8 @@ test('beside a working cache, the offered commands give clients the empty cluste
   }));
 
 test.each([
-  ['', ' --empty', /a restore from a backup is under way/, /created from catalog-\d+/],
-  [' --empty', '', /a restore without data is under way/, /created without data/],
+  ['', ' --empty', /a restore from a backup is in progress/, /created from catalog-\d+/],
+  [' --empty', '', /a restore without data is in progress/, /created without data/],
 ])('a run never continues with the cluster of the other kind: "%s", then "%s"', (begun, other, running, stopped) =>
   told('cache', async (stage, gdf) => {
     await backUpJobs(stage, gdf);
@@ -114,7 +114,7 @@ test('several caches start empty with one command, and the others get their back
     await backUpAll(stage, gdf);
     await loseHome(stage);
     const created = await gdf('gdf restore legacy carts --empty --keep-clients');
-    expect(created).toMatchObject(saying(0, /No key of the old cluster comes back/));
+    expect(created).toMatchObject(saying(0, /None of the old cluster's keys are restored/));
     expect(await gdf(offered(created, 'To move the clients to the empty clusters'))).toMatchObject({ status: 0 });
     const rest = await gdf('gdf restore --all --json');
     expect(outcomesOf(rest)).toEqual({ catalog: 'restored', legacy: 'unchanged', carts: 'unchanged' });

@@ -38,10 +38,10 @@ test('gdf neither waits for a lost Region, nor starts a run there', async () => 
     ],
   );
   expect(acknowledge).toMatchObject({ status: 2, text: expect.stringContaining('us-west-2 is taking over: wait') });
-  expect(plan).toMatchObject({ status: 2, text: expect.stringContaining('us-west-2 is the primary already') });
-  expect(report?.text).toContain('the alarms of us-east-1: no answer');
+  expect(plan).toMatchObject({ status: 2, text: expect.stringContaining('us-west-2 is already the primary') });
+  expect(report?.text).toContain('the alarms in us-east-1: no answer');
   expect(report?.ms).toBeLessThan(6000);
-  expect(unknown?.text).toContain('other was not found, and us-east-1 does not answer');
+  expect(unknown?.text).toContain('other was not found, and us-east-1 is not responding');
 });
 
 test('in a cut link, a dry run with an override says that clients can write', async () => {

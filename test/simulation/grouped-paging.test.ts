@@ -68,7 +68,7 @@ test.each([
   ['no topic accepts the grouped page', { ...publish, times: 3 }, 'deny', oneEach],
   ['the function crashes before it', { ...publish, nth: 1 }, 'crash-before', ['_caches ALARM']],
   ['the function crashes after it', { ...publish, nth: 4 }, 'crash-before', ['_caches ALARM']],
-  ['S3 does not answer', { ...watch, service: 's3' }, 'timeout-before', ['_caches ALARM']],
+  ['S3 is not responding', { ...watch, service: 's3' }, 'timeout-before', ['_caches ALARM']],
   ['the journal cannot record the incident', { ...watch, operation: 'PutItem' }, 'deny', oneEach],
   ['the journal fails altogether', { ...watch, service: 'dynamodb' }, 'deny', ['failover-caches-unwatched']],
 ] as const)('people are woken if %s', (_, site, kind, expected) =>

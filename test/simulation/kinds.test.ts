@@ -38,7 +38,7 @@ test('a serverless cache moves only after a test, which counts in both Regions, 
     expect(stage.see.holds(spare, 'last')).toBe(true);
     await stage.advance(10 * minuteMs);
     const { text } = await gdf(`gdf restore catalog --region ${away} --dry-run`);
-    expect(text).toContain('has up to 10 GB, and up to 5000 ECPUs a second');
+    expect(text).toContain('has up to 10 GB, and up to 5000 ECPUs per second');
     expect(text).not.toMatch(/unproven|lacks what the cache had/);
   }));
 
@@ -62,7 +62,7 @@ test('an export in an unknown layout fails clearly, and an unproven cache is res
     await backUp(stage, gdf);
     stage.elasticache.behaviour.serverlessExport = 'unexpected';
     const failed = await backUp(stage, gdf);
-    expect(failed).toMatchObject(saying(1, /without a file that ends in .rdb: .*parts\/0001.gz/));
+    expect(failed).toMatchObject(saying(1, /without any \.rdb file: .*parts\/0001.gz/));
     const deletions = stage.history.entries.filter(({ name }) => name === 'elasticache:DeleteServerlessCacheSnapshot');
     expect(JSON.stringify(deletions)).not.toContain(/catalog-\d{12}/.exec(failed.text)?.[0]);
     stage.network.blackout(home);
@@ -147,7 +147,7 @@ test.each([true, false])('a test passes, and names port 6380 unless that is open
     stage.caches.behaviour.isReaderPortOpen = isReaderPortOpen;
     await backUp(stage, gdf);
     const { status, text } = await gdf('gdf restore catalog --test');
-    expect([status, text.includes('Port 6380 did not answer')]).toEqual([0, !isReaderPortOpen]);
+    expect([status, text.includes('Port 6380 did not respond')]).toEqual([0, !isReaderPortOpen]);
   }),
 );
 

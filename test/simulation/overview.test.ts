@@ -13,11 +13,11 @@ const claims: Readonly<Record<'status' | 'ready', readonly (readonly [cell: RegE
   status: [
     [/^accepted$/, /^\S+ +(Clients (can|could) write|The cache accept)(?!.* not reach)/],
     [/^DOWN(,|$)/, /^\S+ +Clients cannot write/],
-    [/^DOWN for some$/, /^.*(cannot write|do not reach)/],
+    [/^DOWN for some$/, /^.*(cannot write|cannot reach)/],
     [/^backup, /, / old /],
     [/^ok$/, /^(?!.* {2}(stuck|restarting|behind|unknown) {2})/s],
     [/^stuck$/, / stuck /],
-    [/^approve$/, /waits for approval\. To answer it/],
+    [/^approve$/, /waits for approval\. To respond/],
     [/^restore$/, /restore the cache in \S+ To do that/],
     [/^restoring/, /A restore has been running/],
   ],
@@ -73,7 +73,7 @@ test.each([{}, { ecsServices: true } as const])(
       expect(await gdf('gdf status')).toMatchObject(
         saying(
           1,
-          /^us-east-1 does not answer\..* by [\d:]+ UTC: \S+ approve --all\nIf your application fails too.*restore --all$/s,
+          /^us-east-1 is not responding\..* by [\d:]+ UTC: \S+ approve --all\nIf your application fails too.*restore --all$/s,
         ),
       );
 

@@ -32,12 +32,12 @@ test('gdf restore --all restores each cache of a lost Region once, also after Ct
 test('a mistake in a command for several caches gets one line, and starts nothing', () =>
   told('caches', async (stage, gdf) => {
     const mistakes = {
-      '--dry-run': 'give --all, or name a cache',
+      '--dry-run': 'specify --all or a cache',
       '--all catalog': 'either --all or',
-      '--all --backup b': '--backup is for one cache',
-      'catalog carts --cluster-id c': '--cluster-id is for one cache',
-      'catalog carts --node-type cache.r7g.large': '--node-type is for one cache',
-      '--all --fresh': 'name it with --region',
+      '--all --backup b': '--backup applies to a single cache',
+      'catalog carts --cluster-id c': '--cluster-id applies to a single cache',
+      'catalog carts --node-type cache.r7g.large': '--node-type applies to a single cache',
+      '--all --fresh': 'specify it with --region',
       '--all --test --existing': 'either --test or --existing',
       '--all --region us-west-3': 'did you mean us-west-2',
       'catalog cart': 'did you mean carts',

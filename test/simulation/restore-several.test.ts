@@ -41,7 +41,10 @@ test('behind a network partition no cache is restored, until people choose that 
     await backUpAll(stage, gdf);
     stage.network.cut(home, away);
     await stage.advance(3 * minuteMs);
-    const refusal = saying(1, /skipped: it accepts writes.*gdf sees that the cache in us-east-1 has its data/s);
+    const refusal = saying(
+      1,
+      /skipped: it is accepting writes.*gdf detects that the cache in us-east-1 still has its data/s,
+    );
     expect(await gdf(`gdf restore catalog legacy --region ${away}`)).toMatchObject(refusal);
     const refused = await gdf(`gdf restore --all --region ${away}`);
     expect(refused).toMatchObject(refusal);
@@ -74,7 +77,7 @@ test('--all restores a dead cache at home, but neither a full nor a deleted one'
     await stage.of('carts').people.deleteCluster(home);
     await stage.advance(10 * minuteMs);
     expect(await gdf('gdf restore --all')).toMatchObject(
-      saying(1, /catalog .*it has its data\nlegacy +us-east-1 .*restored\ncarts .*its cluster was deleted/),
+      saying(1, /catalog .*it still has its data\nlegacy +us-east-1 .*restored\ncarts .*its cluster was deleted/),
     );
   }));
 

@@ -47,7 +47,7 @@ test('a move has the writes that a replica lacks, even if a backup of that repli
     await stage.people.start(home, { datastore: undefined, cache: 'catalog' }, { workflow: 'backup' });
     const { text } = await gdf(move);
     expect(stage.see.holds(away, 'last')).toBe(true);
-    expect(text).toMatch(/A new backup follows.*has moved/s);
+    expect(text).toMatch(/Taking a new backup.*has moved/s);
     expect(text).not.toContain('ReplicationLag');
   }));
 
@@ -66,7 +66,7 @@ test('gdf backup has the writes from before it, even if another backup shares it
     await stage.people.start(home, { datastore: undefined, cache: 'catalog' }, { workflow: 'backup' });
     await stage.advance(20_000);
     await stage.caches.write(home, 'last');
-    expect(await gdf('gdf backup catalog')).toMatchObject(saying(0, /A new backup follows/));
+    expect(await gdf('gdf backup catalog')).toMatchObject(saying(0, /Taking a new backup/));
     await stage.advance(5 * minuteMs);
     await gdf('gdf restore catalog --keep-clients');
     expect(stage.see.holds(away, 'last')).toBe(true);

@@ -19,12 +19,12 @@ test('gdf says that a move is over only when the services follow, and the report
     expect(JSON.parse((await gdf('gdf status sessions --json')).result)).toMatchObject([
       { canAllWrite: false, services: [{ state: 'stuck' }, { region: away, service: 'web', state: 'follows' }] },
     ]);
-    expect(await gdf('gdf ready sessions')).toMatchObject(saying(1, /Would not follow: RestartStuck/));
+    expect(await gdf('gdf ready sessions')).toMatchObject(saying(1, /Would not pick up a new endpoint: RestartStuck/));
     expect(await sentencesOf()).toMatch(/web in us-east-1 is stuck.*\n.*web in us-west-2 follows/);
 
     await gdf(`gdf switchover sessions --region ${home} --wait`);
     const run = /Execution: \S+:(\S+)(?![\s\S]*Execution:)/.exec(moved.text)?.[1];
-    expect(await sentencesOf(` --run ${run}`)).toMatch(/us-east-1 is not known to follow.*\n.*us-west-2 follows/);
+    expect(await sentencesOf(` --run ${run}`)).toMatch(/us-east-1 is in an unknown state.*\n.*us-west-2 follows/);
     expect(await sentencesOf()).toMatch(/us-west-2 is restarting/);
   }));
 

@@ -37,7 +37,7 @@ test.each(['spares', 'sharded-spares'] as const)(
       await backUp(stage, gdf);
       stage.caches.kill(first);
       expect(await gdf('gdf restore catalog')).toMatchObject(
-        saying(0, /accepts writes: a test write to catalog-use1-b in us-east-1 passed/),
+        saying(0, /accepts writes: a test write to catalog-use1-b in us-east-1 succeeded/),
       );
       await stage.caches.write(spare, 'late');
       await backUp(stage, gdf);
@@ -68,7 +68,7 @@ test('a rollback stands beside the live cluster, puts its later backups in doubt
     await stage.advance(3 * minuteMs);
     expect(await gdf('gdf restore catalog --existing --accept')).toMatchObject(saying(1, /--cluster-id/));
     expect(ledTo(stage)).toEqual([spare.id]);
-    expect(await gdf('gdf backups catalog')).toMatchObject(saying(0, new RegExp(`\\? ${damaged} is in doubt`)));
+    expect(await gdf('gdf backups catalog')).toMatchObject(saying(0, new RegExp(`\\? ${damaged} is suspect`)));
 
     const back = `gdf restore catalog --existing --cluster-id ${first.id}`;
     expect(await gdf(back)).toMatchObject(saying(1, /may hold damaged data/));

@@ -50,10 +50,13 @@ test('on a good day, each command fits 80 columns and ends with its verdict', ()
     await type('gdf status', /^catalog: A restore would not work\. See why: \S+ ready catalog$/);
     await type('gdf ready', /^The exit status is 0 only because it ignores backed-up caches\./);
     await type('gdf ready --caches', /^Not ready for a restore: catalog in us-west-2\.$/);
-    await type('gdf ready sessions', /^Ready for a failover, as of \d.* UTC\. No finding above would stop one\.$/);
-    await type('gdf plan', /^Dry run: a real run would stop \(DataStillArriving, .*\)\. Nothing changed\.$/);
+    await type(
+      'gdf ready sessions',
+      /^Ready for a failover, as of \d.* UTC\. None of the findings above would block it\.$/,
+    );
+    await type('gdf plan', /^Dry run: a real run would be blocked \(DataStillArriving, .*\)\. Nothing changed\.$/);
     await type('gdf plan --switchover', /^Dry run: a real run would make us-west-2 the primary\./);
-    await type('gdf restore --dry-run', /^Dry run: a real run would stop or fail\./);
+    await type('gdf restore --dry-run', /^Dry run: a real run would be blocked or fail\./);
     await type('gdf evacuate us-east-1 --dry-run', /^Dry run: gdf would move 1 datastore out of us-east-1\./);
     const moved = await type('gdf evacuate us-east-1', /^1 of 1 datastore left us-east-1\. Their clients can write\.$/);
     expect(moved).toMatch(/sessions +\d+ s {2}ElastiCache was asked.*sessions +\d+ s {2}the parameter points/s);
@@ -67,8 +70,8 @@ test('in an outage, each command fits 80 columns and ends with its verdict', () 
     stage.network.blackout(stage.primary);
     await stage.advance(60_000);
     await type('gdf status', /^sessions Clients cannot write/);
-    await type('gdf ready', /^Not ready: sessions may be in an outage now\./);
-    await type('gdf plan', /^Dry run: a real run would stop \(TooFewConfirmations\)\./);
+    await type('gdf ready', /^Not ready: sessions may be in an outage\./);
+    await type('gdf plan', /^Dry run: a real run would be blocked \(TooFewConfirmations\)\./);
     await type('gdf approve --all --dry-run', /^Dry run: you would approve 1 of 1 request\./);
     await type('gdf approve', /^Approved\./);
     await stage.advance(60_000);

@@ -26,7 +26,7 @@ export const flagOf = (world: SimulatedWorld, datastore: string): StageFlag => {
   const { region = '', name = dns === 'none' ? '' : dns.record } = takeoverOf({ dns }) ?? {};
   const bucket = namesIn(config).flagBucket(region);
   const ask = async (operation: string): Promise<void> => {
-    if (!paths.reaches('outside', region, 'api')) throw new Error(`${region} does not answer people now`);
+    if (!paths.reaches('outside', region, 'api')) throw new Error(`people cannot reach ${region} now`);
     history.append({ kind: 'client', region, name: 'people:Acted', detail: { by: 'people', region, operation } });
     const input = { Bucket: bucket, Key: datastore };
     await administratorCall(services.s3.service, operation, { region, input, account });

@@ -16,7 +16,7 @@ export const problemsOf = (
   violations: readonly Violation[] = checkAll(run.record),
 ): readonly string[] => [
   ...(run.failure && (!swarmed(run) || isMistake(run.failure))
-    ? [`the scenario could not be played: ${run.failure}`]
+    ? [`the scenario could not be simulated: ${run.failure}`]
     : []),
   ...violations.map(describeViolation),
   ...unsettled(run, scenario),

@@ -110,7 +110,7 @@ withTools('one of three members is published only once the API shows its role', 
   expect(await shell.paste(breakGlass({ accepted: 'yes' }))).toMatch(/PRIMARY.*\nPublished/);
 });
 
-withTools('with an empty group, one of three members is published once it takes writes, and not before', async () => {
+withTools('with an empty group, one of three members is published once it accepts writes, and not before', async () => {
   await loseEast(withThird());
   await expectStop(shell.paste(breakGlass({ group: '', patience: '0' })), /READONLY/);
   await expectStop(shell.paste(breakGlass({ patience: '0' })), /not ready/);

@@ -16,7 +16,7 @@ import { type Reading, reading } from './reading.ts';
 // Commands and ARNs are never reworded.
 
 /** The commands and names that lead to the deployment without a name. */
-export const unnamedIn = reading('a command of the deployment without a name', ({ text }) => misdirectedIn(text));
+export const unnamedIn = reading('a command of the unnamed deployment', ({ text }) => misdirectedIn(text));
 
 export const regionsOfRunsIn = reading('the Region of a run that gdf follows', ({ result, text }) =>
   result === undefined ? [] : [...text.matchAll(/:states:([\w-]+):/g)].map(([, region]) => region),

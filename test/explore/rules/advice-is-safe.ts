@@ -28,7 +28,7 @@ const deletesNeeded: Check = (text, lately, { tasks, members, hasSpares }) => {
   if (isRollback && keepsSnapshot(text) && !hasSpares) return undefined;
   // What reports a move must know of it at once.
   const known = reportsMove(text) ? lately.slice(-1) : lately;
-  return ids.some((id) => known.every(({ cluster }) => cluster === id)) ? 'to delete the cluster in use' : undefined;
+  return ids.some((id) => known.every(({ cluster }) => cluster === id)) ? 'to delete the active cluster' : undefined;
 };
 
 /** The restores of the newest backup that a text offers unasked. */

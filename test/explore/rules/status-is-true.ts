@@ -51,7 +51,7 @@ const untruthOf = (story: Story, { at, status, ...answer }: Command): string | u
   const lately = looksIn(story, at - RECENT_MS, at + MINUTE_MS);
   const stranded = lately[0]?.down.find((group) => lately.every(({ down }) => down.includes(group)));
   if (status === 0 && stranded && !hasServedUnseen(story, at))
-    return `it exits with 0, and clients of ${stranded.replace(/the parameter of .*/, 'one parameter')} cannot write`;
+    return `it exits with 0, and clients of ${stranded.replace(/the parameter in .*/, 'one parameter')} cannot write`;
   if (
     (showsUnserved(answer) || hasDownRow(answer)) &&
     lately.every((look) => !look.down[0] && !look.isPartitioned && !look.isPaused)

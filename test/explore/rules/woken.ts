@@ -59,7 +59,7 @@ const unwoken = (story: Story): readonly Finding[] => {
         ({ at, key, region }) =>
           at >= Math.min(cutAt, from - SAME_OUTAGE_MS) ||
           (group.startsWith('the parameter of') && key.endsWith('NotFollowing') && at >= promotedAt) ||
-          (group === `the parameter of ${region}` && key.endsWith('Unconfirmed') && at >= promotedAt) ||
+          (group === `the parameter in ${region}` && key.endsWith('Unconfirmed') && at >= promotedAt) ||
           (group === 'DNS' && key.endsWith('AutomationOff') && at >= promotedAt) ||
           // The same holds for a DNS record that still leads to the old cluster of a cache.
           (group === 'DNS' && key.endsWith('RecordNotChanged') && at >= leftAt - MINUTE_MS),
@@ -96,7 +96,7 @@ const unwoken = (story: Story): readonly Finding[] => {
       const otherwise = isLate ? 'up to five minutes late' : isBehind ? 'only an older incident' : 'nobody';
       const how = isResolved ? 'resolved too early' : otherwise;
       return {
-        kind: `${how}, for clients of ${group.replace(/the parameter of .*/, 'one parameter')}`,
+        kind: `${how}, for clients of ${group.replace(/the parameter in .*/, 'one parameter')}`,
         at: asleep.at,
         text: `clients of ${group} cannot write from ${clockOf(story, from)} on, and no incident of that is open at ${clockOf(story, asleep.at)}`,
       };

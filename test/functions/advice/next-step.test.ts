@@ -217,7 +217,7 @@ test('data that arrives while the Regions name different primaries comes from a 
 });
 
 test('no run advises a failover to a standby of which neither the keys nor the heartbeat can be read', () => {
-  const { evidence } = assessmentOf({ target: { faults: ['it refuses the login'], faultCodes: ['Unread'] } });
+  const { evidence } = assessmentOf({ target: { faults: ['it rejects the credentials'], faultCodes: ['Unread'] } });
   const targets = (['unknown', 'stopped'] as const).map((verdict) =>
     failoverTarget(factsOfEvidence({ ...evidence, dataArriving: { ...evidence.dataArriving, verdict } })),
   );

@@ -56,12 +56,12 @@ test('the newest complete backup without a doubt is restored, or the one that pe
   expect(chooseBackup(all, 'monday-4')).toBe(small);
   expect(chooseBackup(all, 'monday-3')).toEqual({ none: 'monday-3 lacks monday-3-0001.rdb' });
   expect(chooseBackup(all, 'friday')).toEqual({
-    none: 'there is no backup friday here; there are: monday-1, monday-2, monday-3, monday-4',
+    none: 'there is no backup friday in this Region; available backups: monday-1, monday-2, monday-3, monday-4',
   });
   expect(whyNoNewer(all, tuesday)).toBe(
-    'monday-4 is in doubt: it has 1 keys (its data is of 2026-12-22 00:00:00 UTC); monday-3 lacks monday-3-0001.rdb',
+    'monday-4 is suspect: it has 1 keys (its data is from 2026-12-22 00:00:00 UTC); monday-3 lacks monday-3-0001.rdb',
   );
-  expect(chooseBackup([], undefined)).toEqual({ none: 'there is no complete backup here' });
+  expect(chooseBackup([], undefined)).toEqual({ none: 'there is no complete backup in this Region' });
 });
 
 const needless = (all: readonly FoundBackup[], { keep = 1, hours = 100 } = {}) =>
@@ -96,7 +96,7 @@ test('backups are ordered by the time of their data, whatever their names say', 
 });
 
 test('a backup with less than half the keys of the previous one is doubtful', () => {
-  expect(doubtAbout(49, manifest('monday'))).toBe('it has 49 keys, and monday had 100');
+  expect(doubtAbout(49, manifest('monday'))).toBe('it has 49 keys, but monday had 100');
   expect([
     doubtAbout(50, manifest('monday')),
     doubtAbout(0, undefined),
@@ -106,7 +106,7 @@ test('a backup with less than half the keys of the previous one is doubtful', ()
 
 test('a backup with less than a tenth of the bytes of the previous one is doubtful', () => {
   const sized = (bytes: number) => manifest('monday', { shards: [{ key: 'a', bytes, etag: '"1"' }] });
-  expect(whyTooSmall(sized(9), sized(100))).toBe('it has 9 bytes, and monday had 100');
+  expect(whyTooSmall(sized(9), sized(100))).toBe('it has 9 bytes, but monday had 100');
   expect([whyTooSmall(sized(10), sized(100)), whyTooSmall(sized(0), undefined)]).toEqual([undefined, undefined]);
 });
 

@@ -51,7 +51,7 @@ test.each<[string, string, Id, Id, Partial<Choice>]>([
   ['the spare has them', 'first', free, named, {}],
   ['both ids are taken', 'first', left, named, {}],
   ['the other Region does not know the spare', 'first', named, { ...free, isUnknown: true }, {}],
-  ['the cluster in use was deleted', 'spare', free, { ...free, isNamed: true }, {}],
+  ['the active cluster was deleted', 'spare', free, { ...free, isNamed: true }, {}],
   ['clients are elsewhere, and have left a cluster', 'spare', left, free, {}],
   ['a run has died while ElastiCache creates its cluster', 'spare', free, made('creating', 'a'), {}],
   ['a run has died after that', 'spare', free, waiting, {}],
@@ -61,7 +61,7 @@ test.each<[string, string, Id, Id, Partial<Choice>]>([
   ['a cluster of this backup is being deleted', 'spare', made('deleting', 'b'), free, {}],
   ['no parameter says whether clients use the spare', 'spare', free, left, { isUnpublished: true }],
   ['there is no parameter and no cluster', 'first', free, free, { isUnpublished: true }],
-  ['the request names the cluster in use', 'first', named, free, { request: { clusterId: 'first' } }],
+  ['the request names the active cluster', 'first', named, free, { request: { clusterId: 'first' } }],
   ['a move finds no cluster', 'first', free, free, existing],
   ['a move finds one', 'spare', free, left, existing],
   ['a move finds one that awaits clients', 'spare', named, older, existing],
@@ -122,7 +122,7 @@ const [present, absent] = [answered({ status: 'available' }), { ...denied, code:
 const judged = (cluster: Cluster, verdict: string) => [{ region: home, parameter: to(cluster), verdict }];
 
 test.each([
-  ['the parameter names the spare', spare.id, judged(spare, 'confirmed'), atHome, present],
+  ['the parameter points to the spare', spare.id, judged(spare, 'confirmed'), atHome, present],
   ['the parameter is wrong, and the journal names the spare', spare.id, judged(atHome, 'refuted'), spare, present],
   ['only the journal is left', spare.id, [], spare, present],
   ['people have deleted the spare and the parameters', atHome.id, [], spare, absent],

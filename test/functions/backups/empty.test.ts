@@ -45,7 +45,7 @@ test('an empty cluster gets the settings of the newest manifest, even a suspect 
 test.each<[string, Partial<RestoreFacts>]>([
   ['^there is no backup here', { found: [] }],
   ['^a copy of the datastore sessions', { copyOf: 'sessions' }],
-  ['^a restore from a backup is under way', { run: aRun }],
+  ['^a restore from a backup is in progress', { run: aRun }],
   ['^$', { run: { ...aRun, asked: { existing: true } } }],
   ['created from good.*still need an empty one', cluster('creating', 'good')],
   ['^$', cluster('creating')],
@@ -58,7 +58,7 @@ test.each<[string, Partial<RestoreFacts>]>([
 });
 
 test.each<[string, Partial<RestoreFacts>]>([
-  ['^a restore without data is under way', { run: { ...aRun, asked: { empty: true } } }],
+  ['^a restore without data is in progress', { run: { ...aRun, asked: { empty: true } } }],
   ['created without data.*still need good', cluster('creating')],
 ])('a restore of a backup never continues with an empty cluster: %s', (words, facts) => {
   expect(planned(facts, {}).obstacles.join()).toMatch(new RegExp(words));
@@ -143,7 +143,10 @@ const refused = { Error: 'ClusterRefused', Cause: 'no' };
 
 test.each<[string, RestoreState]>([
   ['a dry run in an outage', { restore: emptyRun({ dryRun: true, ...inUse('dead') }) }],
-  ['a dry run beside the cache', { restore: emptyRun({ dryRun: true, servedBy: home, ...inUse('served') }) }],
+  [
+    'a dry run alongside the active cluster',
+    { restore: emptyRun({ dryRun: true, servedBy: home, ...inUse('served') }) },
+  ],
   ['a failure', { restore: emptyRun({ kind: 'serverless' }), error: refused }],
   [
     'a failure beside a dead cache',
@@ -164,5 +167,7 @@ test('the page of an empty cluster without clients offers a move that does not s
 
 test('the summary says that the cache has no data', () => {
   const report = restoreReport({ restore: emptyRun() }, ago(0));
-  expect(restoreSummary({ ...report, outcome: 'restored' })).toMatch(/^catalog is restored in us-west-2 without data,/);
+  expect(restoreSummary({ ...report, outcome: 'restored' })).toMatch(
+    /^catalog can be restored only in us-west-2 without data,/,
+  );
 });

@@ -29,7 +29,7 @@ test.each([
   ['ends a minute after its last file', hidden, written(1, '-0001.rdb', '-0002.rdb', '.json'), 'over'],
   ['waits for that minute', hidden, [...written(5, '-0001.rdb'), ...written(0.9, '-0002.rdb')], 'waits'],
   ['waits while ElastiCache exports', { ...hidden, status: 'exporting' }, written(30, '-0001.rdb'), 'waits'],
-  ['waits for a file that is left out', hidden, written(9, '-0001.rdb', '-0003.rdb'), 'waits'],
+  ['waits for a file that is not used', hidden, written(9, '-0001.rdb', '-0003.rdb'), 'waits'],
   ['may have a file without a number', hidden, written(1, '.rdb'), 'over'],
   ['may number its files from zero', hidden, written(1, '-0000.rdb', '-0001.rdb'), 'over'],
   ['of known shards is started too', {}, [], 'due'],
@@ -41,7 +41,7 @@ test.each([
 });
 
 test.each([
-  [/without a file that ends in .rdb: own has catalog-\d+\/one.gz\. /, hidden, written(10, '/one.gz')],
+  [/without any \.rdb file: own has catalog-\d+\/one.gz\. /, hidden, written(10, '/one.gz')],
   [/with a gap .*-0005.rdb, …\. .* are kept/, hidden, written(10, ...[1, 2, 3, 4, 5, 7].map((n) => `-000${n}.rdb`))],
   [/is export-failed/, { ...hidden, status: 'export-failed' }, []],
 ])('an export fails: %s', (words, snapshot, listed) => {

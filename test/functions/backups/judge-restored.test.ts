@@ -23,7 +23,7 @@ test.each<[string, Restoration, ClusterView | undefined, ClusterView?]>([
   ['go on', real, made],
   ['go on', tested, { ...made, testedBy: 'one' }],
   ['^over: a real restore', tested, { ...made, testedBy: 'one' }, made],
-  ['^over: the test two began first', tested, { ...made, testedBy: 'two' }],
+  ['^over: the test two started first', tested, { ...made, testedBy: 'two' }],
   ['^failed: .* no restore test made it', tested, made],
   ['^failed: .* was deleted', real, undefined],
   ['^failed: .* being deleted', real, { ...made, status: 'deleting' }],
@@ -53,7 +53,7 @@ test.each([
   ['^over: .* has 0 keys$', { ...real, manifest: expiring.manifest }, shard({ keys: 0 })],
   ['^not over: .* cannot be read: AccessDenied', real, denied],
   ['^not over: .* cannot be read: no answer', real, shard({})],
-  ['^not over: .* takes no write: NOPERM', tested, shard({ keys: 10, wrote: false, refusal: 'NOPERM' })],
+  ['^not over: .* does not accept writes: NOPERM', tested, shard({ keys: 10, wrote: false, refusal: 'NOPERM' })],
   ['^over: .* data not proven', expiring, shard({ keys: 0, wrote: true })],
   ['^over: .* data not proven', expiring, shard({ keys: 1, wrote: true, heartbeat: { writtenAt: 0, count: 1 } })],
 ])('its shards are judged: %s', (words, run, shards) => {

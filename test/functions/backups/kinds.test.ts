@@ -60,7 +60,7 @@ test('a serverless cache is ordered with its limits and subnets, and without nod
 
 test.each([
   [{}, 'no usage limits'],
-  [{ minGb: 1, maxEcpu: 5000 }, 'at least 1 GB, and up to 5000 ECPUs a second'],
+  [{ minGb: 1, maxEcpu: 5000 }, 'at least 1 GB, and up to 5000 ECPUs per second'],
   [{ minGb: 1, maxGb: 10 }, '1 to 10 GB'],
 ])('the limits %j read %s', (limits, text) => expect(limitsText(limits)).toBe(text));
 
@@ -71,7 +71,7 @@ test.each([
   ['about 1 GB: US$ 0.13', { ...ofServerless, engine: 'redis' }, serverless],
   ['about 20 GB: US$ 1.68', { ...ofServerless, storedBytes: 20e9 }, serverless],
   [
-    '5 GB and 100000 ECPUs a second: US$ 1.25',
+    '5 GB and 100000 ECPUs per second: US$ 1.25',
     { ...ofServerless, settings: { limits: { minGb: 5, minEcpu: 1e5 } } },
     serverless,
   ],
@@ -417,7 +417,7 @@ test.each([
   const report = restoreReport({ restore, cluster, published: { record: a.aDoubt.parameter, degraded: [] } }, a.ago(0));
   const config = { datastores: {}, backups: { catalog: serverless } } as never;
   const { todo, requests = [], commands, details } = restorePage(report, { execution: 'e', error: undefined, config });
-  expect(printed(todo)).toMatch(/^Check the data in .* Delete no cache yet\./);
+  expect(printed(todo)).toMatch(/^Check the data in .* Do not delete either cache yet\./);
   expect([requests.map(({ input }) => input), commands, details]).toEqual([inputs, [], undefined]);
 });
 

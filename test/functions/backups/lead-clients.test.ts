@@ -88,7 +88,7 @@ test('a restore moves clients away only if neither ElastiCache nor Parameter Sto
   const { readMember } = topology;
   topology.readMember = async (region) => (region === home ? dark : readMember(region));
   expect(await publish(world)).toMatchObject({
-    held: expect.stringMatching(/no answer from us-east-1, but Parameter Store does$/),
+    held: expect.stringMatching(/no answer from us-east-1, but its Parameter Store is reachable$/),
     isDown: true,
   });
   parameters.read = async (region) => (region === home ? dark : read(region));
@@ -134,7 +134,7 @@ test('a restore leaves clients with a cluster that serves them, although both pa
   const noted = Object(await parameters.read(away)).value.value;
   Object.assign(journal, { readNote: async () => noted });
   parameters.read = async () => answer(undefined);
-  expect(await publish(world)).toMatchObject({ held: 'a test write to us-east-1 passed' });
+  expect(await publish(world)).toMatchObject({ held: 'a test write to us-east-1 succeeded' });
 });
 
 test('a Region that never copied the parameter restores under an epoch above the one in DNS', async () => {
@@ -162,7 +162,7 @@ test('a restored copy of a Global Datastore gets no clients, and the datastore i
   expect(report.reason).toContain('they follow the datastore sessions,');
   const run = { execution: 'an execution', error: undefined, config: { ...config, backups } };
   expect(restorePage({ ...report, reason: 'any words' }, run)).toMatchObject({
-    todo: expect.stringContaining('Copy what you need out of it.'),
+    todo: expect.stringContaining('Copy the data that you need from the restored cluster.'),
     requests: [],
   });
   const open = openBackup(world.ports as never, { config: { ...config, backups }, region: home } as never);
@@ -186,7 +186,7 @@ test.each([
 test('clients stay with the cluster that serves them if the one they shall use takes no writes', async () => {
   const { ports, written } = worldOf(home, [away]);
   const lead = publish({ ports, written }, { existing: true, servedBy: home });
-  await expect(lead).rejects.toThrow('us-east-1 serves clients, and a write to us-west-2 failed');
+  await expect(lead).rejects.toThrow('us-east-1 is serving clients, and a write to us-west-2 failed');
   expect(written).toEqual([]);
 });
 
@@ -211,7 +211,7 @@ test('an edited record neither moves clients away from a cluster that serves the
   const forged = { datastore: 'catalog', epoch: { counter: 9, region: away }, primaryRegion: away };
   const value = JSON.stringify({ ...forged, primary: 'cache.example.org', port: 6379, tls: false });
   parameters.read = async (region) => (region === away ? answer({ value, version: 1 }) : read(region));
-  expect(await publish(world)).toMatchObject({ held: 'a test write to us-east-1 passed' });
+  expect(await publish(world)).toMatchObject({ held: 'a test write to us-east-1 succeeded' });
 
   const request = { request: { cache: 'catalog' }, execution: { startedAt: '2026-12-22T20:04:00.000Z' } };
   const sourceIn = async (region: string) =>

@@ -111,7 +111,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
     }),
   ],
   [
-    'ALARM|||still answers.*gdf status catalog.*us-east-1 does not answer .the run stops.*us-east-1 does not answer:.*--accept',
+    'ALARM|||still answers.*gdf status catalog.*us-east-1 is not responding .the run stops.*us-east-1 is not responding:.*--accept',
     cacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 9) }),
   ],
   [
@@ -154,7 +154,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['DRY RUN||would not move clients|', ending({ ...beside('served'), ...dryRun, servedBy: home }, {}, withSpare)],
   ['DRY RUN||Read the warnings|^(?!.*found no fault)', ending({ ...dryRun, ...inUse('dead'), findings: [warning] })],
   [
-    'RESTORE:.*ready|^(?!.*not moved).*is ready|^Move the clients when it suits you|^(?!.*delete).*--existing --cluster-id catalog-use1-b',
+    'RESTORE:.*ready|^(?!.*not moved).*is ready|^Move the clients when you are ready|^(?!.*delete).*--existing --cluster-id catalog-use1-b',
     ending({ ...beside('served'), keepClients: true, clusterId: spare.id }, stays(false), withSpare),
   ],
   [
@@ -168,7 +168,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   ['RESTORE:||Decide|--existing', ending({ cache: 'removed' }, stays(false))],
   [
-    'RESTORED|Clients of the DNS record do not reach|^Point the clients|',
+    'RESTORED|Clients of the DNS record cannot reach|^Point the clients|',
     ending({ cache: 'removed' }, published('DNS')),
   ],
   [
@@ -178,21 +178,21 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['RESTORED|||only if they reach it', ending({}, published(), unpeered), unpeered],
   ['OK|||^(?!.*is lost)', cacheFollowsPage({ ...left(90, 100), cache: withSpare })],
   [
-    'OK.*DNS record follows||Restart.*old.host|It pointed to old.host',
+    'OK.*DNS record follows||Restart.*old.host|It previously pointed to old.host',
     recordFollowsPage({ ...seen, record: 'a.name', from: 'old.host', endpoint: 'new.host' }),
   ],
   [
-    'RESTORED|accepts writes: a test write to catalog-usw2 in us-west-2 passed|Restart|holds 10 keys',
+    'RESTORED|accepts writes: a test write to catalog-usw2 in us-west-2 succeeded|Restart|holds 10 keys',
     ending({}, { ...published(), ...checked({}) }),
   ],
   [
-    'CLIENTS MOVED|do not reach the cluster in use: the record could not be changed|Point the clients.*Nothing copies|Not done: DNS.*Restart your',
+    'CLIENTS MOVED|cannot reach the active cluster: the record could not be changed|Point the clients.*Nothing copies|Not done: DNS.*Restart your',
     ending({ existing: true }, published('DNS')),
   ],
   ['RESTORE:|not moved: nothing was|Decide|--existing', ending({}, checked({}))],
   ['RESTORE:|not moved: why|Decide|^\\nBoth counts.*--existing.*delete-replication-group', ending({}, stays(false))],
   [
-    'RESTORE:|can write is not known: why. They were not moved|If they cannot, move them|--existing',
+    'RESTORE:|can write is not known: why. Clients were not moved|If they cannot, move them|--existing',
     ending({}, stays(true)),
   ],
   [
@@ -201,8 +201,8 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   ['HELP|||--existing --accept', ending({ existing: true, accept: true }, failing('States.Timeout'))],
   ['RESTORE:|can write is not known|Correct|Cause: o.', ending({ obstacles: ['o'] })],
-  ['RESTORE:|catalog.internal do not reach|to new.host|', ending({ obstacles: ['o'], servedBy: away, dns })],
-  ['HELP|catalog.internal do not reach||', ending({ servedBy: home, dns }, failing('States.Timeout'))],
+  ['RESTORE:|catalog.internal cannot reach|to new.host|', ending({ obstacles: ['o'], servedBy: away, dns })],
+  ['HELP|catalog.internal cannot reach||', ending({ servedBy: home, dns }, failing('States.Timeout'))],
   ['RESTORE:|accepts writes: .* us-west-2|do nothing|Cause', ending({ obstacles: ['o'], servedBy: away })],
   [
     'DRY RUN|not known|would move clients to it|Only a test shows',
@@ -230,18 +230,18 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['test passed|passed|needs no action|RTO: 10 min.*\\nRPO: 2 hours', ending(tested, checked({ measured }))],
   ['test passed||Data not proven|', ending(tested, checked({ measured: { ...measured, isDataProven: false } }))],
   [
-    'not done yet|is not ready|^Wait|last test took 10 min',
+    'still in progress|is not ready|^Wait|last test took 10 min',
     restoringPage(aRestoration({ lastPass }), { detail: 'd', now }),
   ],
-  ['not done yet|||began 10 min ago', restoringPage(aRestoration({ manifest: undefined }), { detail: 'd', now })],
+  ['still in progress|||began 10 min ago', restoringPage(aRestoration({ manifest: undefined }), { detail: 'd', now })],
   [
-    'DRY RUN|cannot write|^Free memory.*would not move clients|beside the cache',
+    'DRY RUN|cannot write|^Free memory.*would not move clients|alongside the active cluster',
     ending({ ...dryRun, ...inUse('refusing', 'OOM') }),
   ],
   ['DRY RUN||would move clients to it|cannot tell a cut link', ending({ ...dryRun, ...inUse('unseen') })],
   ['DRY RUN||would not move clients|--keep-clients', ending({ ...dryRun, ...inUse('unseen'), keepClients: true })],
   ['DRY RUN|||present data.*--region us-west-2 --fresh', ending({ ...dryRun, ...inUse('served') })],
-  ['RESTORE:||^Move the clients when it suits you|--existing', ending({ keepClients: true }, stays(false))],
+  ['RESTORE:||^Move the clients when you are ready|--existing', ending({ keepClients: true }, stays(false))],
   ['RESTORE:||^Free memory|--existing', ending({}, { published: { ...stays(true).published, refusal: 'OOM' } })],
   [
     'RESTORE:|use the datastore|copy them into|^(?!.*--existing)',
@@ -283,7 +283,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
     cacheDownPage({ ...seen, unused: { status: 'available', globalReplicationGroupId: 'g' }, held: counted(away, 9) }),
   ],
   [
-    'Unconfirmed|us-east-1 seems to have taken over|Keep writers away from catalog-usw2|',
+    'Unconfirmed|us-east-1 appears to have taken over|Keep writers away from catalog-usw2|',
     cacheReplacedPage({ ...seen, own: abroad }, 'why'),
   ],
   ['ALARM|probably cannot write|restore the cache in us-west-2|--dry-run', cacheDownPage(seen)],
@@ -328,18 +328,18 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['OK|not known.*answers again|correct the login|', cacheUpPage(answering({ isLoginRefused: true }))],
   ['OK|accepts writes|needs no action|points to us-east-1.*DATA LOST', cacheUpPage(seen)],
   ['OK|not confirmed|gdf status|', cacheUpPage({ ...seen, hasDoubt: true })],
-  ['OK|catalog.internal do not reach|to new.host|', cacheUpPage(answering({ dns }))],
+  ['OK|catalog.internal cannot reach|to new.host|', cacheUpPage(answering({ dns }))],
   [
     'ALARM||soon, delete catalog-usw2|^(?!.*--final-snapshot).*delete-replication',
     cacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 1) }),
   ],
   ['OK|||^(?!.*will not move)', cacheUpPage({ ...seen, run: { ...aRun, asked: { existing: true } } })],
   [
-    'ALARM||to catalog-usw2 once it takes writes|9 keys now, but answers OOM',
+    'ALARM||to catalog-usw2 once it accepts writes|9 keys now, but answers OOM',
     cacheDownPage({ ...seen, unused: { status: 'available' }, held: { ...counted(away, 9), refusal: 'OOM' } }),
   ],
   ['DRY RUN||^Wait for the restore|^(?!.*gdf restore)', ending({ ...dryRun, isBesideRun: true })],
-  ['ALARM|||backup is 3 hours old. A restore would bring back at most 10 keys\\.', cacheDownPage(backedUp({}))],
+  ['ALARM|||backup is 3 hours old. A restore would recover at most 10 keys\\.', cacheDownPage(backedUp({}))],
   ['ALARM|||3 hours old.*at most 1 key of 10 ', cacheDownPage(backedUp({ expiring: 10, averageTtlMs: 1000 }))],
   ['ALARM|||backup is 3 hours old(?!.*at most)', cacheDownPage(backedUp({ expiring: 10, averageTtlMs: 0 }))],
   ['ALARM||^Wait for the restore|^(?!.*hours old)', cacheDownPage({ ...backedUp({}), run: aRun })],
@@ -354,7 +354,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
     cacheDownPage({ ...dead, inUse: spare, refuge: atHome, used: answered({ status: 'deleting' }) }),
   ],
   ['ALARM|||^(?!.*new id)', cacheDownPage({ ...seen, used: answered({ status: 'available' }) })],
-  ['ALARM|||Other shards still answer', cacheDownPage(answering({ hasLivingShard: true }))],
+  ['ALARM|||Other shards are still responding', cacheDownPage(answering({ hasLivingShard: true }))],
   ['ALARM||Free memory|^(?!.*Other shards)', cacheDownPage(answering({ hasLivingShard: true, refusal: 'OOM' }))],
   ['OK|||will not move clients', cacheUpPage({ ...seen, run: aRun, unused: { status: 'creating' } })],
   [
@@ -375,7 +375,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   ['Unconfirmed|is wrong|Move all|parameter of us-west-2 passed.*catalog-use1', cacheUnconfirmedPage(doubted)],
   [
-    'Unconfirmed|may not reach .*is not confirmed.$|Find out why|',
+    'Unconfirmed|may be unable to reach .*is not confirmed.$|Find out why|',
     cacheUnconfirmedPage({ ...doubted, here: home, doubted: { ...aDoubt, verdict: 'unknown' } }),
   ],
   [
@@ -465,7 +465,7 @@ test('before a restore that may help no listed service, the page of the outage a
       cacheDownPage({ ...answering({ isRegionSilent }), cache }),
       ending({ ...dryRun, ...inUse(isRegionSilent ? 'unseen' : 'dead') }, {}, cache),
     ].map((page) =>
-      messageOf(page, configOf(cache)).body.includes('A move to us-west-2 may help no listed ECS service'),
+      messageOf(page, configOf(cache)).body.includes('Moving to us-west-2 may not help any listed ECS service'),
     );
   expect(warned(listing(home), true)).toEqual([true, true]);
   expect(warned(listing(home), false)).toEqual([false, false]);

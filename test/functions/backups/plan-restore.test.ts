@@ -74,7 +74,7 @@ test.each<[string, Partial<RestoreFacts>]>([
   ['Wait for it', { ...cluster('creating', 'another'), isPublished: true }],
   ['being deleted', cluster('deleting')],
   ['for a colleague', cluster('creating')],
-  ['and no restore made it', cluster('available')],
+  ['and was not created by a restore', cluster('available')],
   ['--cluster-id catalog-usw2 .*Otherwise delete it', { ...twoIds({}), ...cluster('available') }],
   ['the other Region has not reported it', twoIds({ isUnknown: true })],
   ['has not reported it', { ...asking({ existing: true }), ...twoIds({ isUnknown: true }), ...cluster('available') }],
@@ -97,15 +97,15 @@ const { keys: _, ...uncounted } = manifest;
 test.each<[string, Partial<RestoreFacts>]>([
   ['2026-12-22 00:00:00 UTC \\(3 hours old when the run began\\).* lacks all later writes.* none expires', {}],
   ['was not confirmed', { ...asking({ existing: true }), ...cluster('available'), servedBy: away, misleading: aDoubt }],
-  ['The run uses it', cluster('creating', manifest.backup)],
-  ['The run uses it', { ...cluster('available', manifest.backup), isPublished: true }],
+  ['The run will use it', cluster('creating', manifest.backup)],
+  ['The run will use it', { ...cluster('available', manifest.backup), isPublished: true }],
   [
-    'Other backups here: older, later \\(in doubt\\).*not chosen',
+    'Other backups in this Region: older, later \\(in doubt\\).*not chosen',
     { ...asking({ dryRun: true }), found: [backupOf({ backup: 'older' }, 0), backupOf(), backupOf(later, 2)] },
   ],
   ['in doubt.*does not count', { ...asking({ test: true, backup: 'later' }), ...testing(), found: [backupOf(later)] }],
   ['does not count', { ...asking({ test: true, nodeType: 'cache.r7g.xlarge' }), ...testing() }],
-  ['The run uses it', { ...twoIds({}), ...cluster('available', manifest.backup) }],
+  ['The run will use it', { ...twoIds({}), ...cluster('available', manifest.backup) }],
   ['The spare other cannot be used yet', twoIds({}, { isUnknown: true })],
   [
     '^(?!.*earlier).*node type of the restored cluster is cache.r7g.large',
@@ -113,7 +113,7 @@ test.each<[string, Partial<RestoreFacts>]>([
   ],
   ['^The restored cluster would run on cache.r7g.large', { present: { nodeType: 'cache.m7g.large' } }],
   ['^The backup', { ...asking({ nodeType: 'cache.t4g.small' }), present: { nodeType: 'cache.m7g.large' } }],
-  ['The keys of the backup were not counted', { found: [{ ...backupOf(), manifest: uncounted }] }],
+  ['The keys in the backup were not counted', { found: [{ ...backupOf(), manifest: uncounted }] }],
   ['The backup has \\d+ keys; .*expired is not known', { found: [backupOf({ expiring: 5 })] }],
   [
     '5 keys .* have a TTL, so some of its 10 keys may have expired',
@@ -202,8 +202,8 @@ test('a move names a backup that is newer than the cluster, even by a minute', (
 
 test('whoever moves clients is told how many keys each cluster holds now', () => {
   expect(moving(undefined, 60).notes.slice(0, 2)).toEqual([
-    'catalog-usw2 in us-west-2 holds 60 keys now.',
-    'The keys of catalog-use1 in us-east-1 cannot be counted now: no answer.',
+    'catalog-usw2 in us-west-2 currently holds 60 keys.',
+    'Cannot currently count the keys in catalog-use1 in us-east-1: no answer.',
   ]);
 });
 
@@ -247,7 +247,7 @@ const dated = (dataFrom: string) => backupOf({ dataFrom, region: away }, Date.pa
 test.each<[string, boolean, object, string[], Partial<RestoreFacts>]>([
   ['a rollback', true, named, [], {}],
   ['a restore that passed a backup over', true, {}, [ago(3_600_000)], {}],
-  ['a move on purpose', false, { ...named, keepClients: true }, [], {}],
+  ['a planned migration', false, { ...named, keepClients: true }, [], {}],
   ['a restore in an outage', false, { ...named, servedBy: undefined }, [], {}],
   ['another move, an hour before a rollback', false, named, [], { promotedAt: ago(3_600_000) }],
   [
@@ -265,7 +265,7 @@ test.each<[string, boolean, object, string[], Partial<RestoreFacts>]>([
 });
 
 test.each([
-  ['a backup that is not there', 'pruned', 1],
+  ['a backup that is missing', 'pruned', 1],
   ['no backup', undefined, 0],
   ['a backup that is there, but incomplete', manifest.backup, 0],
 ])('only a missing backup may be among the deleted files: the request names %s', (_, backup, count) => {

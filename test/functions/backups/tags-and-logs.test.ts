@@ -106,7 +106,7 @@ test('a lack of capacity is no reason to give up tags', async () => {
 test('if every order is refused, people read each reason once, that of the plainest first', async () => {
   await expect(placed(order, () => 'Invalid: port')).rejects.toThrow(/^Invalid: port$/);
   await expect(placed(order, (kept) => (kept.logs.length > 0 ? 'Invalid: logs' : 'Denied: no'))).rejects.toThrow(
-    /^Denied: no\. To another order: Invalid: logs\.$/,
+    /^Denied: no\. For another request, it returned Invalid: logs\.$/,
   );
 });
 

@@ -55,7 +55,7 @@ const seeing = (own: Held, other: Held, more: object = {}): EndedPass => {
 
 test.each<[string, string, EndedPass]>([
   ['all agree', '', seeing([first], [first])],
-  ['nothing is published', 'write 1, note', seeing(undefined, undefined, { noted: answered(undefined) })],
+  ['no endpoint is published', 'write 1, note', seeing(undefined, undefined, { noted: answered(undefined) })],
   [
     'the cluster is in a Global Datastore',
     '',
@@ -219,7 +219,7 @@ test('an outage soon after a move begins at its own time', () => {
 });
 
 test.each([
-  ['StandbyAway (us-west-2)', /^StandbyAway \(us-west-2\): that Region does not answer/],
+  ['StandbyAway (us-west-2)', /^StandbyAway \(us-west-2\): that Region is not responding/],
   ['OfANewerRelease', /see its section in the runbook/],
 ])('gdf says what the problem %s of a cache means', (name, words) => {
   expect(onProblem(name)).toMatch(words);

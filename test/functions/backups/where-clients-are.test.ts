@@ -77,7 +77,7 @@ test('no finding deletes a member of a Global Datastore, or moves clients to a c
   expect(adviceOf({})).toMatch(/delete it.*--final-snapshot.*--existing/);
   expect(adviceOf({}, { globalReplicationGroupId: 'g' })).not.toMatch(/delete/);
   expect(adviceOf({}, { status: 'deleting' })).toMatch(/^(?!.*delete it).*Wait until/);
-  expect(adviceOf({ clusters: [{ id: 'one' }] })).toMatch(/^To change that, add this/);
+  expect(adviceOf({ clusters: [{ id: 'one' }] })).toMatch(/^To fix this, add this/);
   expect(adviceOf({ isCopy: true })).toBe('');
   expect(adviceOf({ isCopy: true, region: away })).toMatch(/^(?!.*--existing).*delete it/);
 });

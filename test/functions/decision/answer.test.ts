@@ -31,7 +31,7 @@ test.each<[string, Partial<ApprovalRequest>, Partial<Incident>, string]>([
   ['it was approved', { usedAt: instant(now) }, {}, 'approved already'],
   ['it was declined', { declinedAt: instant(now) }, {}, 'declined already'],
   ['it has expired', { expiresAt: instant(now) }, {}, 'ended at'],
-  ['a run is at work', {}, { claim: { ...claim, yielding: false } }, 'takes no answer now'],
+  ['a run is in progress', {}, { claim: { ...claim, yielding: false } }, 'takes no answer now'],
   ['a separation has lost its lock', { asked: { ...asked, action: 'separate' } }, waitingRun, 'takes no answer now'],
 ])('an answer is refused if %s', (_, changed, rest, words) => {
   expect(() => named(changed, rest)).toThrow(words);
@@ -67,7 +67,7 @@ test.each<[unknown, string]>([
   [{ ...line, approve: false }, '"approve"'],
   [{ ...line, decline: 'it is back' }, 'decline: expected true or false'],
   [{ ...line, decline: '' }, 'decline: expected true or false'],
-  [{ ...line, Decline: true, decline: false }, 'decline: it is given twice'],
+  [{ ...line, Decline: true, decline: false }, 'decline: specified more than once'],
 ])('%j is no answer', (input, words) => {
   expect(() => parseAnswer(input)).toThrow(words);
 });

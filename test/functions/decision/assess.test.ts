@@ -171,7 +171,7 @@ test.each<[action: string, what: string, parts: Partial<Observation>]>([
     'the change was first seen after our call',
     { ...called(), memory: { ...memory(1), changingSince: ago(5) } },
   ],
-  ['ask', 'no run called a promotion', {}],
+  ['ask', 'no run requested a promotion', {}],
   ['ask', 'the change is older than our call', { ...called(), memory: { ...memory(1), changingSince: ago(20) } }],
   ['ask', 'our call was throttled', called({ refusedAt: instant(now) })],
   ['ask', 'our promotion has worked', called({ verifiedAt: instant(now) })],

@@ -42,11 +42,11 @@ test.each<[fault: string | undefined, what: string, parts: Partial<Observation>]
   [undefined, 'a snapshot of a shard is made', own({ shards: shards('snapshotting') })],
   ['could not be read', 'TouchCache fails', { touch: failed('unknown') }],
   ['could not be read', 'its cache has no address', { touch: answered(touchAnswer({ local: undefined })) }],
-  ['1 of 2', 'a shard does not answer', own({ shards: shards('available', 'available') })],
+  ['1 of 2', 'a shard is not responding', own({ shards: shards('available', 'available') })],
   ['loading', 'a shard is loading', holding({ refusal: 'LOADING' })],
   ['no keys of clients', "it is empty but for the heartbeats and ElastiCache's key", holding({ keys: 1 }, { keys: 2 })],
   [undefined, 'one shard holds a key of a user', holding({ keys: 1 }, { keys: 3 })],
-  ['shard 1 holds no keys', 'one shard lacks even ours', holding({}, { keys: 0 })],
+  ['shard 1 contains no keys', 'one shard lacks even ours', holding({}, { keys: 0 })],
   ['unknown', 'nobody could count the keys of a shard', holding({ keys: 2 }, { keys: undefined })],
 ])('a target has the fault "%s" where %s', (fault, _, parts) => {
   expect(assessCandidate(primaryLost(parts)).faults).toEqual(fault ? [expect.stringContaining(fault)] : []);

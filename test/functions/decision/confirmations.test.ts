@@ -29,8 +29,8 @@ const networked = (parts: Partial<Datastore['network'][string]>) => {
 const controlled = networked({ control: { host: 'control.example.internal', port: 443 } });
 
 test.each<[verdict: string, why: string, parts: Partial<Observation>, more?: object]>([
-  ['down', 'the published primary does not answer, and everything else does', {}],
-  ['down', 'it does not answer, and nobody says why', remote({ reach: 'unreachable' })],
+  ['down', 'the published primary is not responding, and everything else does', {}],
+  ['down', 'it is not responding, and nobody says why', remote({ reach: 'unreachable' })],
   ['up', 'a write passed', remote({ wrote: true })],
   [
     'up',
@@ -42,7 +42,7 @@ test.each<[verdict: string, why: string, parts: Partial<Observation>, more?: obj
   ['down', 'its host does not exist', remote({ reach: 'unreachable', code: 'NoSuchHost' }), { code: 'NoSuchHost' }],
   ['up', 'it answers', remote({})],
   ['unknown', 'the answer says nothing', remote({ reach: 'unknown' })],
-  ['unknown', 'no primary is published here', touched({ remote: undefined })],
+  ['unknown', 'no primary is published in this Region', touched({ remote: undefined })],
   ['unknown', 'this network has no path to others', networked({ reachesOthers: false })],
   ['unknown', 'only delegated writes have passed', { probe: probeMemory({ wasDelegated: true }) }],
   ['up', 'a delegated write passed', delegated({ wrote: true }), { isDelegated: true }],

@@ -111,7 +111,7 @@ test.each<[point: number | undefined, why: string, written: readonly (number | u
   [now, 'a heartbeat of this very moment', [now]],
   [undefined, 'a heartbeat of the future tells nothing', [ago(60), now + 1]],
   [undefined, 'one of the shards holds no heartbeat', [ago(60), undefined]],
-  [undefined, 'one of the shards did not answer', [ago(60)], 2],
+  [undefined, 'one of the shards did not respond', [ago(60)], 2],
   [undefined, 'a shard that nobody counted yet holds no heartbeat', [ago(60), undefined], 1],
   [undefined, 'there is no shard', [], 0],
 ])('the recovery point is %s: %s', (point, _, written, count = written.length) => {

@@ -40,7 +40,7 @@ const empty = touchAnswer({ local: { reach: 'alive', shards: [] } });
 test.each<[what: string, answer: TouchAnswer | undefined, row: Row, before?: Partial<ProbeMemory>]>([
   ['the first bad look begins the row and the stop', bad, [now, now], fresh],
   ['the next bad looks keep the beginning', bad, [ago(50), ago(300)]],
-  ['a primary that answers and takes no write changes nothing', answering, [ago(50), ago(300)]],
+  ['a primary that answers and does not accept writes changes nothing', answering, [ago(50), ago(300)]],
   ['looks that are an interval and two minutes apart are one row', bad, [ago(50), ago(300)], { lookedAt: ago(130) }],
   ['after a longer gap the row begins anew, and the stop does not', bad, [now, ago(300)], { lookedAt: ago(130.001) }],
   ['a look that failed changes nothing', undefined, [ago(50), ago(300)]],

@@ -18,7 +18,7 @@ test.each<[primary: string, what: string, intent: Intent | undefined, takesWrite
   [west, 'the same in a switchover', called({ kind: 'switchover' }), true],
   [west, 'the cache was ahead before, even a day ago', called({ ...ahead, calledAt: instant(ago(86_400)) }), false],
   [west, 'a separation was refused', called({ separateCalledAt: then, separateRefusedAt: then }), true],
-  [east, 'a shard takes no write', called(), false],
+  [east, 'a shard does not accept writes', called(), false],
   [east, 'this Region called nothing', undefined, true],
   [east, 'the call was refused', called({ refusedAt: then }), true],
   [east, 'the call is older than any promotion', called({ calledAt: instant(ago(3601)) }), true],

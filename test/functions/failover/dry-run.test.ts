@@ -53,7 +53,7 @@ const spent = { datastore: 'sessions', epoch: { counter: highestCounter, region:
 const cluster = { ...member, cluster: true, configuration: 'cfg.example' };
 test.each<[call: Call, member: 'before' | 'after', told: string, parts: Partial<Observation>]>([
   ['elasticache:Failover', 'before', 'unclear', { groups: new Map() }],
-  ['elasticache:Disassociate', 'after', 'on its own', { ...separable, groups: new Map() }],
+  ['elasticache:Disassociate', 'after', 'standalone', { ...separable, groups: new Map() }],
   ['ssm:', 'before', 'absent', { published: new Map() }],
   ['ssm:', 'after', 'nothing: PublicationFailed', without],
   ['ssm:', 'after', 'nothing: PlanChanged', { incident: spent }],

@@ -42,7 +42,7 @@ test.each<[asked: boolean, where: string, change: Partial<Parameters<typeof mayA
   [false, 'this Region is PRIMARY, and only its writes fail', { group: answered(groupView(west)) }],
   [false, 'its membership is ending', { group: answered(member(west, { status: 'disassociating' })) }],
   [false, 'another cluster here is the member', { group: answered(member(west, { replicationGroupId: 'x' })) }],
-  [false, "this Region's own API does not answer", { group: failed('dark') }],
+  [false, "this Region's API is not responding", { group: failed('dark') }],
 ])('people are asked about a separation: %s, if %s', (asked, _, change) => {
   const open = { failure, state, intent: intent(2), datastore, group: answered(stuck) };
   expect(mayAskForSeparation({ ...open, ...change })).toBe(asked);
@@ -90,7 +90,7 @@ test.each<[string, Facts]>([
 test.each<[what: string, told: string, facts: Facts]>([
   ['the policy forbids it', 'policy', { observation: { datastore: sessions } }],
   ['the cluster left already', 'no Global Datastore', { observation: { member: answered(aloneView(west)) } }],
-  ['the published primary takes writes', 'takes writes', { observation: { touch: writes } }],
+  ['the published primary accepts writes', 'takes writes', { observation: { touch: writes } }],
   ['its own cluster is unreadable', 'cannot read', { observation: { member: failed('dark') } }],
   ['its group is unreadable', 'cannot read', { observation: { groups: new Map() } }],
   ['it is PRIMARY', 'is PRIMARY', { evidence: { roles: { ...roles, here: 'PRIMARY' } } }],

@@ -26,21 +26,21 @@ test('a game day begins if every Region is ready', () => {
 });
 
 test.each<[why: string, Partial<GameDayFacts>]>([
-  ['us-east-1 does not answer', atHome({ group: failed('dark') })],
+  ['us-east-1 is not responding', atHome({ group: failed('dark') })],
   ['the primary is us-west-2', atHome({ group: answered(groupView(west)) })],
   ['the primary is unclear', atHome({ group: answered({ ...groupView(east), members: [] }) })],
   ['the datastore is modifying', atHome({ group: answered({ ...groupView(east), status: 'modifying' }) })],
-  ['another run works on it: a-run', noted({ claim: { owner: 'a-run' } })],
+  ['another run is in progress: a-run', noted({ claim: { owner: 'a-run' } })],
   ['another game day pauses', noted({ gameDayPause: { until: instant(now + 1) } })],
   ['there is an outage', noted({ outage: { since: instant(now) } })],
   [
     'errors is in ALARM',
     { clientAlarms: [{ region: outside, alarm: answered(metricAlarm('errors', { state: 'ALARM' })) }] },
   ],
-  ['in us-east-1 the switch is observe', atHome({ inForce: { automation: 'observe' } })],
-  ['the parameter of us-east-1 cannot be read', atHome({ published: failed('refused') })],
-  ['the parameter of us-east-1 does not point', atHome({ published: answered(undefined) })],
-  ['Reconcile in us-east-1 does not answer', atHome({ obstacles: failed('dark') })],
+  ['the automation switch in us-east-1 is observe', atHome({ inForce: { automation: 'observe' } })],
+  ['the parameter in us-east-1 cannot be read', atHome({ published: failed('refused') })],
+  ['the parameter in us-east-1 does not point', atHome({ published: answered(undefined) })],
+  ['Reconcile in us-east-1 is not responding', atHome({ obstacles: failed('dark') })],
   ['RecordConflict: an alias', atHome({ obstacles: answered([{ reason: 'RecordConflict', detail: 'an alias' }]) })],
   ['the clients of DNS could not follow', { dnsObstacle: 'the clients of DNS could not follow' }],
 ])('a game day does not begin if %s', (why, facts) => {

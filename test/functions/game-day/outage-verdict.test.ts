@@ -55,7 +55,7 @@ test.each<[string, Partial<VerdictFacts>, boolean]>([
   ['is over', { closedAt: at(3740) }, false],
 ])('if the cooldown %s, the page has the command that ends it: %#', (_, facts, hasCommand) => {
   const { body } = judged(passed, facts);
-  expect([body.includes('gdf acknowledge sessions'), body.includes('This needs no action')]).toEqual([
+  expect([body.includes('gdf acknowledge sessions'), body.includes('No action is needed')]).toEqual([
     hasCommand,
     !hasCommand,
   ]);
@@ -68,7 +68,7 @@ test.each<[HeldOutage, boolean, RegExp, boolean]>([
   [
     givenUp('ReplicationWentOn'),
     true,
-    /could not be played\n.*could not be played: the cause.\nNothing has moved/s,
+    /could not be simulated\n.*could not be simulated: the cause.\nNothing has moved/s,
     false,
   ],
   [
@@ -83,12 +83,12 @@ test.each<[HeldOutage, boolean, RegExp, boolean]>([
     /is not known: no test write.*may be real.*Nothing was promoted. Whether the caches kept/s,
     true,
   ],
-  [givenUp('LimitPassed'), true, /A real one may wait as well/, true],
-  [promoted({ call }), true, /promotion has not ended.*may be lost.*gdf switchover/s, true],
+  [givenUp('LimitPassed'), true, /A real failover may be delayed in the same way/, true],
+  [promoted({ call }), true, /promotion is still running.*may be lost.*gdf switchover/s, true],
   [
     promoted({ fence: { broken: 'a write passed' } }),
     true,
-    /through the parameter of us-west-2 passed.*moves nothing home.*may be lost.*gdf acknowledge/s,
+    /through the parameter in us-west-2 passed.*moves nothing home.*may be lost.*gdf acknowledge/s,
     true,
   ],
 ])('an outage that leads to no soak fails, and wakes people unless all is well: %#', (held, isServed, text, wakes) => {

@@ -28,7 +28,7 @@ test.each([
   [says({}), undefined],
   [says({ refusal: 'NOPERM' }), 'shard 0 answered NOPERM'],
   [says({ role: 'master' }), 'shard 0 answered as master'],
-  [says(), 'a shard is silent'],
+  [says(), 'a shard is not responding'],
   [failed('dark'), 'could not be paused'],
 ])('the secondary counts as paused only if every shard says so: %#', (result, why) => {
   expect(whyNotHeld(result, 1)).toEqual(why && expect.stringContaining(why));
@@ -66,7 +66,7 @@ const approval = { askedAt: at(131) };
 
 test.each<[string, HeldOutage, string | undefined]>([
   ['nothing has happened', read(heldAt(299), 299), undefined],
-  ['the limit has passed', read(heldAt(300), 300), 'no run called a promotion within 300 s'],
+  ['the limit has passed', read(heldAt(300), 300), 'no run requested a promotion within 300 s'],
   ['nobody has answered by then', read(heldAt(300), 300, { approval }), 'no approval led to a promotion within 300 s'],
   ['a promotion was called by then', read(heldAt(300), 300, { intent }), undefined],
   ['people declined', read(heldAt(140), 140, { approval: { ...approval, declinedAt: at(139) } }), declined.detail],
@@ -78,9 +78,9 @@ test.each<[string, HeldOutage, string | undefined]>([
   [
     'the call was refused',
     read(heldAt(142), 142, { intent: { ...intent, refusedAt: at(141) } }),
-    'ElastiCache refused or throttled the promotion',
+    'ElastiCache rejected or throttled the promotion',
   ],
-  ['the switch is off', read(heldAt(9), 9, {}, 'off'), 'somebody set the switch to off'],
+  ['the automation switch is off', read(heldAt(9), 9, {}, 'off'), 'someone set the automation switch to off'],
   ['the fence broke', read(heldAt(9, { fence: { broken: 'a write passed' } }), 9), 'a write passed'],
   [
     'the primary is a replica',
@@ -91,7 +91,7 @@ test.each<[string, HeldOutage, string | undefined]>([
   [
     'renewals failed for 10 s',
     read(heldAt(9), 19),
-    'us-east-1 did not renew the pause of writes: its outage may be real',
+    'us-east-1 did not renew the write pause, so its outage may be real',
   ],
   ['it has given up before', read(heldAt(300, { givenUp: declined }), 300), declined.detail],
 ])('whether the game day gives up if %s', (_, held, why) => {

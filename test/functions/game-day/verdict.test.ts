@@ -55,13 +55,13 @@ test('a game day fails if the primary did not return to its home Region', () => 
 });
 
 test('the page of a game day that ended in the other Region says what held the return, not that clients are served', () => {
-  const detail = 'OutageInProgress: us-west-2 does not answer';
+  const detail = 'OutageInProgress: us-west-2 is not responding';
   const state = { ...passed, movedHome: { ...moved, isMoved: false, detail } };
   const page = gameDayPage({ report: reported(state, west), state, region: west });
   expect(composed(page, config).line).toMatch(
-    /^Whether clients can write was not checked\. Before the move home, the cache in us-west-2 accepted writes/,
+    /^Write availability was not checked\. Before the failback, the cache in us-west-2 accepted writes/,
   );
-  expect(page.facts).toContain(`The move to us-east-1 did not succeed: ${detail}.`);
+  expect(page.facts).toContain(`The to us-east-1 did not succeed: ${detail}.`);
   expect(composed(gameDayPage({ report: reported({}), state: passed, region: west }), config).line).toMatch(
     /^The cache accepts writes: us-east-1/,
   );
@@ -72,7 +72,7 @@ test('the page of a failed game day does not deny that the primary may have move
   const state = { ...passed, movedAway, soak: undefined, movedHome: undefined };
   const { line, facts } = composed(gameDayPage({ report: reported(state, west), state, region: west }), config);
   expect(line).toMatch(/not checked: the move to us-west-2 did not succeed\.$/);
-  expect(facts).toContain('The move to us-west-2 did not succeed: the run failed: see its execution.');
+  expect(facts).toContain('The to us-west-2 did not succeed: the run failed: see its execution.');
 });
 
 const failed = { Error: 'TimeoutError' };
@@ -89,7 +89,12 @@ test.each<[string, Partial<GameDayState>, string, RegExp]>([
     east,
     /a run may still move the primary to us-west-2/,
   ],
-  ['nothing was checked after the first move', {}, west, /not checked: no test write followed the move to us-west-2/],
+  [
+    'nothing was checked after the first move',
+    {},
+    west,
+    /not checked: no test write was made after the move to us-west-2/,
+  ],
   [
     'the move home is not over',
     { soak: passed.soak, movedHome: { ...moved, isOver: false, isMoved: false } },
@@ -113,7 +118,7 @@ test.each<[what: string, state: Partial<GameDayState>, primary: string, clients:
     'did not change DNS on the way home',
     { movedHome: degraded },
     east,
-    /DNS record may not reach the primary/,
+    /DNS record may be unable to reach the primary/,
     /^Repair/,
   ],
   [
@@ -143,7 +148,7 @@ test.each<[what: string, state: Partial<GameDayState>, primary: string, clients:
 test('the page of a game day names what a move left undone, and wakes the pager', () => {
   const state = { ...passed, movedHome: degraded };
   expect(gameDayPage({ report: reported(state), state, region: west })).toMatchObject({
-    facts: expect.arrayContaining(['In the move to us-east-1, the DNS record was not changed.']),
+    facts: expect.arrayContaining(['During the move to us-east-1, the DNS record was not changed.']),
     wakes: true,
   });
 });
@@ -180,7 +185,11 @@ test.each<[Partial<GameDayState>, string, RegExp]>([
   ],
   [{ rollouts: { isOver: true, away: stuck, home: followed } }, 'follow the move away', /^The cache accepts writes/],
   [{ rollouts: { isOver: true, away: followed, home: stuck } }, 'follow the move home', /not known: web is stuck/],
-  [{ movedHome: undefined }, 'follow the move away', /not known: the ECS services were not seen to follow/],
+  [
+    { movedHome: undefined },
+    'follow the move away',
+    /not known: the ECS services were not confirmed to have picked up the new endpoint/,
+  ],
 ])('with ECS services, a game day passes only if they follow both moves: %#', (parts, reason, clients) => {
   const state = { ...passed, ...parts, day: { ...passed.day, hasServices: true as const } };
   const report = reported(state);

@@ -76,7 +76,7 @@ test('AskForHelp writes its note, and then fails if it could neither page people
 test.each<[says: string, what: string, happen: (it: Stage) => unknown]>([
   ['Promotion of us-west-2: the call at', 'the run noted its call', (it) => afterCall(it)],
   [
-    'This run promoted nothing and published nothing',
+    'This run did not promote or publish anything',
     'the noted call is of another run',
     (it) => afterCall(it, { owner: arnOf('other') }),
   ],
@@ -110,7 +110,7 @@ test('a run whose note the journal has lost does not deny its promotion', async 
   };
   const assessment = assessmentOf({ badSince: undefined, confirmations: [confirmation('ownReach', 'up')] });
   await ask(it, { run: aRun(), assessment, promotion, error: { Error: 'PromotionNotCalled' } });
-  expect(it.pages[0]?.body).toMatch(/^Whether clients can write is not known: .* a promotion may have been called/);
+  expect(it.pages[0]?.body).toMatch(/^Unknown whether clients can write: .* a promotion may have been called/);
   expect(it.pages[0]?.body).toMatch(
     /\nWait until `gdf status sessions` shows us-west-2 as the primary.*accepted the promotion of us-west-2 at /s,
   );

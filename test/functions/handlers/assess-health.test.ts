@@ -51,7 +51,7 @@ test.each<[next: string, yielding: boolean, why: string, happen: Change]>([
     },
   ],
   ['ask', true, 'the switch asks people', turnSwitch('approve')],
-  ['close', false, 'the switch is off', turnSwitch('off')],
+  ['close', false, 'the automation switch is off', turnSwitch('off')],
   ['close', false, 'data arrives', dataArrives],
 ])('the next step is %s, and the claim yields: %s, if %s', async (next, yielding, _, happen) => {
   const it = stage();

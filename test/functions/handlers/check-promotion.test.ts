@@ -65,7 +65,7 @@ test.each<[end: string, seconds: number, error: RunState['promotionError'], what
   ['PromotionTimedOut', 301, undefined, 'the group is modifying for too long', isModifying],
   ['pending', 300, undefined, 'writes are refused', takesNoWrites],
   ['PrimaryTakesNoWrites', 301, undefined, 'writes are refused for too long', takesNoWrites],
-  ['PromotionTimedOut', 301, undefined, 'the own API does not answer', ({ reality }) => reality.dark.add(west)],
+  ['PromotionTimedOut', 301, undefined, 'the own API is not responding', ({ reality }) => reality.dark.add(west)],
   ['pending', 90, timedOut, 'the call has no effect yet', () => {}],
   ['PromotionRefused', 91, timedOut, 'the call has no effect', () => {}],
   ['PromotionRefused', 10, refused, 'it was refused and the old primary still is', () => {}],

@@ -29,7 +29,7 @@ test('CloseIncident pages people, sends an event, writes a note and releases the
   ]);
   expect(it.pages).toMatchObject([{ subject: 'HELD, nothing changed: sessions in us-west-2' }]);
   const { summary, ...result } = outcome;
-  expect(summary).toMatch(/^The run stopped.*, and changed nothing\.$/);
+  expect(summary).toMatch(/^The run stopped.* without changing anything\.$/);
   expect(it.events).toEqual([{ type: 'Failover Closed', detail: { ...result, execution: arnOf('run-1') } }]);
   expect(JSON.parse(it.ports.journal.notes.get('run-1') ?? '')).toEqual(result);
   expect(incidentOf(it)?.claim).toBeUndefined();
@@ -38,7 +38,7 @@ test('CloseIncident pages people, sends an event, writes a note and releases the
 
 test.each([
   ['PlanChanged', 'data arrives', { override: ['NotPersistent'] }],
-  ['ClaimLost', 'another run took sessions over', undefined],
+  ['ClaimLost', 'another run took over sessions', undefined],
 ])(
   'a run that stopped for %s because "%s" is held, and suggests an override if one would help',
   async (name, why, overrideWith) => {
@@ -151,7 +151,7 @@ test.each<[line: string, facts: Parameters<typeof assessmentOf>[0]]>([
     { roles: { primary: east, here: 'SECONDARY', disagree: [], expected: west } },
   ],
   [
-    'The cache accepts writes: a test write to us-east-1 passed.\n',
+    'The cache accepts writes: a test write to us-east-1 succeeded.\n',
     {
       badSince: undefined,
       confirmations: [confirmation('ownReach', 'up')],
@@ -173,7 +173,7 @@ test('a run that people start beside the failover of another Region offers no se
     dataArriving: { verdict: 'arriving', detail: 'the last data arrived 0 s ago' },
   });
   await close(it, { run: aRun({ trigger: 'manual', claim: 'none' }), assessment });
-  expect(it.pages[0]?.body).toContain('Do not fail over: a promotion is under way');
+  expect(it.pages[0]?.body).toContain('Do not fail over: a promotion is in progress');
   expect(it.pages[0]?.body).not.toContain('gdf failover');
 });
 
@@ -181,7 +181,7 @@ test('a dry run in a primary that tried no write does not call it unserved', asy
   const it = stage();
   const assessment = assessmentOf({ roles: { primary: west, here: 'PRIMARY', disagree: [] }, confirmations: [] });
   await close(it, { run: aRun({ mode: 'dry-run', claim: 'none' }), assessment });
-  expect(it.pages[0]?.body).toMatch(/^Whether clients can write is not known(?!.*unserved)/s);
+  expect(it.pages[0]?.body).toMatch(/^Unknown whether clients can write(?!.*unserved)/s);
 });
 
 test('a dry run is reported and noted, but releases no claim', async () => {
@@ -218,9 +218,9 @@ test('if nobody needs a page about the run, CloseIncident succeeds without the e
 
 test('a run that lost its claim does not report the outage that it saw before', async () => {
   const it = stage();
-  const stopped = { Error: 'ClaimLost', Cause: 'another run took sessions over' };
+  const stopped = { Error: 'ClaimLost', Cause: 'another run took over sessions' };
   await close(it, { run: aRun({ trigger: 'manual' }), assessment: assessmentOf({}), stopped });
-  expect(it.pages[0]?.body).toMatch(/^Whether clients can write is not known: .*\nThe situation has changed/);
+  expect(it.pages[0]?.body).toMatch(/^Unknown whether clients can write: .*\nThe situation has changed/);
 });
 
 test('a run that was refused the claim sends people to the run at work', async () => {

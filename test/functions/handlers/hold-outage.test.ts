@@ -10,7 +10,7 @@ const day = { datastore: 'sessions', home: east, away: west, execution, openedAt
 const announced = { isOver: false, execution: '', attempt: 1 };
 
 test.each([
-  ['another run works on it', { claim: { owner: 'a-run', since, yielding: false } }],
+  ['another run is in progress', { claim: { owner: 'a-run', since, yielding: false } }],
   ['there is an outage', { outage: { since, told: [], revision: 1 } }],
   ['another game day pauses', { gameDayPause: { gameDay: 'other', since, until: instant(ago(-10)) } }],
 ])('a game day that has announced its outage pauses no writes if by then %s', async (why, incident) => {

@@ -86,7 +86,7 @@ test.each<[counts: boolean, what: string, fewerWakes: boolean, happen: Change]>(
   [true, 'the standby is paged as down', true, paged('StandbyDown')],
   [false, 'fewerWakes is off', false, inOutage({})],
   [false, 'nothing was paged', true, () => {}],
-  [false, 'the outage is over', true, inOutage({ downSince: undefined })],
+  [false, 'the outage has ended', true, inOutage({ downSince: undefined })],
   [false, 'its incident is resolved', true, inOutage({ incidents: [] })],
   [false, 'the incident is that of an earlier outage', true, inOutage({ since: instant(ago(10)) })],
   [false, 'another problem is paged', true, paged('RecordConflict')],
@@ -125,8 +125,8 @@ const longAgo: Change = ({ ports }) => ports.journal.probes.set('sessions', prob
 test.each<[runs: number, what: string, happen: readonly Change[]]>([
   [1, 'a bad look is followed by another one', [lately]],
   [0, 'the outage is a minute old: other runs were started for it', [longAgo]],
-  [0, 'the switch is off', [lately, turnSwitch('off')]],
-  [0, 'the switch is unreadable', [lately, turnSwitch('?')]],
+  [0, 'the automation switch is off', [lately, turnSwitch('off')]],
+  [0, 'the automation switch is unreadable', [lately, turnSwitch('?')]],
   [0, 'data arrives', [lately, dataArrives]],
 ])('Probe starts this many runs: %d, if %s', async (runs, _, happen) => {
   const it = stage();

@@ -107,10 +107,10 @@ test('if PromoteRegion is invoked twice at once, it calls once', async () => {
 test.each<[error: string, what: string, happen: Change]>([
   ['PlanChanged', 'data arrives again', dataArrives],
   ['PlanChanged', 'the primary takes a write again', ({ reality }) => reality.dark.delete(east)],
-  ['PlanChanged', 'the switch is off', turnSwitch('off')],
-  ['PlanChanged', 'the switch is at observe', turnSwitch('observe')],
+  ['PlanChanged', 'the automation switch is off', turnSwitch('off')],
+  ['PlanChanged', 'the automation switch is at observe', turnSwitch('observe')],
   ['PlanChanged', 'the switch asks people first', turnSwitch('approve')],
-  ['PlanChanged', 'the switch is unreadable', turnSwitch('perhaps')],
+  ['PlanChanged', 'the automation switch is unreadable', turnSwitch('perhaps')],
   ['PlanChanged', 'somebody promoted this Region', really({ primary: west })],
   ['PlanChanged', 'Probe saw the primary once more', remember({ badSince: undefined })],
   [
@@ -142,7 +142,7 @@ test.each<[error: string, what: string, happen: Change]>([
     'one of its readings took more than 20 s',
     (it) => it.hooks.before('functions.touch', () => later(20_001)(it)),
   ],
-  ['ServiceUnavailable', 'the journal takes no write', fails('journal.accept')],
+  ['ServiceUnavailable', 'the journal does not accept writes', fails('journal.accept')],
 ])('PromoteRegion stops with %s, and neither notes nor calls anything, if %s', async (name, _, happen) => {
   const it = stage();
   const state = holding(it);

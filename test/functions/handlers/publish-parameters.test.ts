@@ -33,7 +33,7 @@ test('PublishParameters writes this Region with the epoch of its call and nudges
 });
 
 test.each<[error: string, what: string, happen: Change]>([
-  ['ClaimLost', 'another run holds the datastore', claimedBy('another')],
+  ['ClaimLost', 'another run holds the lock', claimedBy('another')],
   [
     'ClaimLost',
     'the noted call is of another run',
@@ -65,7 +65,7 @@ test('an unreadable switch fails PublishParameters with an error that is retried
   it.hooks.before(`parameters.read ${switchParameter}`, () => it.reality.dark.add(west));
   await expect(publish(it)).rejects.toMatchObject({
     name: 'PublicationFailed',
-    message: expect.stringContaining('the switch of sessions could not be read'),
+    message: expect.stringContaining('the automation switch for sessions could not be read'),
   });
   expect(it.hooks.changes).toEqual([]);
 });

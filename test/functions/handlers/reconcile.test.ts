@@ -84,7 +84,7 @@ test('if the journal is unreadable in an outage, people are told every hour what
   await minutes(60);
   expect(it.pages).toMatchObject([
     {
-      subject: 'HELP: sessions in us-west-2: nothing here can fail over',
+      subject: 'HELP: sessions in us-west-2: this Region cannot fail over',
       body: expect.stringContaining('aws elasticache'),
     },
   ]);

@@ -68,7 +68,7 @@ test('a manual run says that somebody else must approve it, and asks nobody if i
   const it = stage();
   const byHand = (requestedBy?: string) => aRun({ trigger: 'manual', requestedBy, override: ['LossAboveLimit'] });
   await ask(it, holding(it, byHand('ada'), { assessment }));
-  expect(it.pages[0]?.body).toContain('ada started this run. Somebody else must approve it');
+  expect(it.pages[0]?.body).toContain('ada started this run, so a different person must approve it');
   for (const name of [undefined, 'YOUR NAME'])
     await expect(ask(it, holding(it, byHand(name), { assessment }))).rejects.toMatchObject({ name: 'InvalidRequest' });
   expect(it.pages).toHaveLength(1);

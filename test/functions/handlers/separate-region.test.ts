@@ -92,8 +92,8 @@ test.each<[isNoted: boolean, what: string, happen: Change]>([
 
 test.each<[error: string, what: string, happen: Change]>([
   ['PlanChanged', 'data arrives again', dataArrives],
-  ['PlanChanged', 'the published primary takes writes', ({ reality }) => reality.dark.clear()],
-  ['PlanChanged', 'this Region is PRIMARY by now', really({ primary: west })],
+  ['PlanChanged', 'the published primary accepts writes', ({ reality }) => reality.dark.clear()],
+  ['PlanChanged', 'this Region is now PRIMARY', really({ primary: west })],
   [
     'PlanChanged',
     'another Region sees this one as PRIMARY',

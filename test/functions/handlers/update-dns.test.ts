@@ -58,7 +58,7 @@ const editedBy =
     ports.records.sets.splice(0, sets.length, ...sets);
   };
 test.each<[error: string, what: string, happen: Change]>([
-  ['ClaimLost', 'another run holds the datastore', claimedBy('another')],
+  ['ClaimLost', 'another run holds the lock', claimedBy('another')],
   ['SwitchedOff', 'the switch was turned off', turnSwitch('off')],
   ['PublicationFailed', 'this Region still sees the primary of before', really({ primary: east })],
   ['AnotherRegionPromoted', 'a third Region is primary', ({ reality }) => reality.views.set(west, threeView(third))],

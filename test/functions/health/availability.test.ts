@@ -10,7 +10,7 @@ const stopped = { data: data('stopped') };
 test.each<[answer: object, what: string, signs: Partial<Signs>]>([
   [{ state: 'unknown' }, 'nothing is known', {}],
   [{ state: 'served' }, 'a write passes, and only replication is broken', { ...stopped, write: write('passedThere') }],
-  [{ state: 'served', isDoubtful: true }, 'data arrived, and no write was tried', { data: data('arriving') }],
+  [{ state: 'served', isDoubtful: true }, 'data arrived, and no write was attempted', { data: data('arriving') }],
   [
     { state: 'served', isDoubtful: true },
     "data arrived, and a write in the primary's own Region fails",

@@ -44,20 +44,16 @@ const noting = (region: string, parts: Partial<Incident>) => ({
 });
 
 test.each([
-  ['served', 'a test write to us-east-1 passed', [reportOf(west), reportOf(east)]],
+  ['served', 'a test write to us-east-1 succeeded', [reportOf(west), reportOf(east)]],
   ['unknown', 'not every shard has taken a write for 30 min', [reportOf(west), reportOf(east, full)]],
-  ['unserved', 'not every shard of us-east-1 takes writes', [reportOf(west, refusedAt(5000)), reportOf(east, full)]],
+  ['unserved', 'not every shard in us-east-1 accepts writes', [reportOf(west, refusedAt(5000)), reportOf(east, full)]],
   ['unknown', 'when it was last reached', [reportOf(west, refusedAt(15_000))]],
-  [
-    'unserved',
-    'us-west-2 gets no answer from us-east-1',
-    [reportOf(west, { ...stopped, primaryReachedAt: now - 55_000 })],
-  ],
-  ['unknown', 'no test write passed in us-east-1', [reportOf(east, { shards: stopped.shards })]],
+  ['unserved', 'us-west-2 cannot reach us-east-1', [reportOf(west, { ...stopped, primaryReachedAt: now - 55_000 })]],
+  ['unknown', 'no test write succeeded in us-east-1', [reportOf(east, { shards: stopped.shards })]],
   ['served', 'data arrived from us-east-1', [reportOf(west), { ...lost, group: reportOf(east).group }]],
   ['unserved', 'no data has arrived for 60 s', [lost, reportOf(west, stopped)]],
   // What a secondary saw some seconds ago proves nothing if the primary's Region does not answer.
-  ['unknown', 'us-east-1 does not answer from here', [lost, reportOf(west)]],
+  ['unknown', 'from cannot reach us-east-1 here', [lost, reportOf(west)]],
   ['unknown', 'no health check ran lately', [reportOf(east, { lookedAt: now - 90_000 })]],
   [
     'unknown',
@@ -74,19 +70,19 @@ test.each([
     ],
   ],
   ['unknown', 'journal of us-east-1 could not be read', [{ ...reportOf(east), probe: dark }]],
-  ['unknown', 'us-east-1 sees us-east-1 as the primary', [reportOf(east), { ...ledWest, probe: dark }]],
-  ['unknown', 'nothing that is published can be read', [lost]],
-  ['unknown', 'nothing is published yet', [{ ...reportOf(east), published: answered(undefined) }]],
-  ['served', 'a test write to the separated us-west-2 passed', [reportOf(east), separated]],
-  ['unknown', 'no test write passed there', [{ ...separated, probe: reportOf(west).probe }]],
-  ['unknown', 'no data was seen to arrive yet', [reportOf(west, { shards: [{ shard: '0' }] })]],
+  ['unknown', 'us-east-1 reports us-east-1 as the primary', [reportOf(east), { ...ledWest, probe: dark }]],
+  ['unknown', 'no published endpoint can be read', [lost]],
+  ['unknown', 'nothing has been published yet', [{ ...reportOf(east), published: answered(undefined) }]],
+  ['served', 'a test write to the separated us-west-2 succeeded', [reportOf(east), separated]],
+  ['unknown', 'no test write succeeded there', [{ ...separated, probe: reportOf(west).probe }]],
+  ['unknown', 'no data has been received yet', [reportOf(west, { shards: [{ shard: '0' }] })]],
   ['unknown', 'no data has arrived for 60 s', [reportOf(west, { ...stopped, badSince: undefined })]],
   ['unserved', 'is taking over', [lost, noting(west, { outage: { since: instant, told: [], revision: 1 } })]],
   ['served', 'data arrived', [noting(west, { intent: { ...intent, refusedAt: instant } })]],
   // The heartbeat of a new primary has not moved yet.
   [
     'served',
-    'a test write to us-east-1 passed',
+    'a test write to us-east-1 succeeded',
     [{ ...noting(east, { intent: { ...intent, publishedAt: instant } }), probe: reportOf(east, full).probe }],
   ],
 ])('clients are %s: %s', (state, detail, reports) => {

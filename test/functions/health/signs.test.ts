@@ -54,7 +54,7 @@ test.each<[state: Availability['state'], what: string, facts: Partial<Evidence>]
   ],
   [
     'unknown',
-    'the primary of this parameter refuses writes, and another Region has published itself since',
+    'the primary of this parameter refuses writes, and another Region has since published itself',
     { confirmations: [refusing('READONLY')], highestEpoch: { counter: 2, region: third } },
   ],
   [
@@ -271,11 +271,11 @@ test.each<[state: Availability['state'], what: string, parts: Partial<Evidence>]
 
 test.each<[state: Availability['state'], what: string, facts: Partial<Evidence>]>([
   ['served', 'that primary has the highest epoch', {}],
-  ['unknown', 'another Region has published itself since', { highestEpoch: { counter: 5, region: third } }],
+  ['unknown', 'another Region has since published itself', { highestEpoch: { counter: 5, region: third } }],
   ['served', 'this Region has only accepted a higher epoch', { highestEpoch: { counter: 5, region: west } }],
   [
     'unknown',
-    'the roles cannot be read, and another Region has published itself since',
+    'the roles cannot be read, and another Region has since published itself',
     {
       here: east,
       roles: { here: 'unknown', disagree: [], expected: east },

@@ -8,10 +8,10 @@ test.each<[what: string, reported: string | undefined, local: TouchAnswer['local
   ['answers', undefined, { reach: 'alive', shards: [shardLook()] }],
   ['loads its data', undefined, { reach: 'alive', shards: [shardLook({ refusal: 'LOADING' })] }],
   ['was not read', undefined, undefined],
-  ['is silent', 'the cache in us-west-2 does not answer: unreachable', { reach: 'unreachable', shards: [] }],
+  ['is silent', 'the cache in us-west-2 is not responding: unreachable', { reach: 'unreachable', shards: [] }],
   [
     'has another password',
-    'the cache in us-west-2 refuses the login of TouchCache: WRONGPASS',
+    'the cache in us-west-2 rejects the credentials of TouchCache: WRONGPASS',
     { reach: 'alive', shards: [shardLook({ refusal: 'WRONGPASS' })] },
   ],
 ])('for a standby that %s, the report is: %s', (_, reported, local) => {

@@ -33,8 +33,8 @@ const datastore = 'sessions';
 const at = { datastore, region: west };
 export const inOutage = { ...at, outage: instant(ago(120)), beside: nothingBeside };
 const execution = arnOf('run-1');
-export const served: Availability = { state: 'served', detail: 'a test write passed on every shard of us-west-2' };
-const unserved: Availability = { state: 'unserved', detail: 'us-west-2 gets no answer from us-east-1' };
+export const served: Availability = { state: 'served', detail: 'a test write succeeded on every shard in us-west-2' };
+const unserved: Availability = { state: 'unserved', detail: 'us-west-2 cannot reach us-east-1' };
 const unclear = assessmentOf({ dataArriving: { verdict: 'unknown', detail: 'no heartbeat can be read' } });
 
 /** The page as `pageOnce` sends it. */
@@ -148,7 +148,7 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
         outage: inOutage.outage,
         availability: {
           state: 'unknown',
-          detail: 'us-east-1 does not answer',
+          detail: 'us-east-1 is not responding',
           isRegionSilent: true,
           isLoginRefused: false,
         },
@@ -247,7 +247,7 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
         region: east,
         outcome: 'doubtful',
         backup: 'catalog-202611231200',
-        reason: 'it has 3 keys, and the last one had 1200',
+        reason: 'it has 3 keys, but the last one had 1200',
         removed: [],
         closedAt: instant(now),
       },

@@ -77,16 +77,16 @@ test.each<[Verdict, string]>([
   [{ state: 'unserved', detail: 'it is full.' }, 'Clients cannot write: it is full.'],
   [
     { state: 'unserved', detail: 'why', where: west },
-    'Clients in us-west-2 cannot write: why. Clients in other Regions may still write.',
+    'Clients in us-west-2 cannot write: why. Clients in other Regions may still be able to write.',
   ],
-  [{ state: 'unknown', detail: 'why' }, 'Whether clients can write is not known: why.'],
+  [{ state: 'unknown', detail: 'why' }, 'Unknown whether clients can write: why.'],
   [{ state: 'unknown', detail: 'why', isLikelyDown: true }, 'Clients probably cannot write: why.'],
-  [{ state: 'unchecked' }, 'Whether clients can write was not checked.'],
-  [{ state: 'unchecked', detail: 'why' }, 'Whether clients can write was not checked: why.'],
-  [{ state: 'unaffected' }, 'This does not affect clients now.'],
+  [{ state: 'unchecked' }, 'Write availability was not checked.'],
+  [{ state: 'unchecked', detail: 'why' }, 'Write availability was not checked: why.'],
+  [{ state: 'unaffected' }, 'Clients are not currently affected.'],
   [
     { state: 'earlier', when: 'At first', writer: east, dns: dnsIs('elsewhere') },
-    `Whether clients can write was not checked. At first, the cache in us-east-1 accepted writes. Clients of ${record} do not reach the primary: DNS points to another host.`,
+    `Write availability was not checked. At first, the cache in us-east-1 accepted writes. Clients of ${record} cannot reach the primary: DNS points to another host.`,
   ],
 ])('the verdict %j is: %s', (clients, line) => expect(clientsLine(clients)).toBe(line));
 
@@ -95,19 +95,22 @@ const exceptionsOf = (parts: Partial<Verdict>, of: Parameters<typeof leadOf>[1] 
 
 test.each<[Partial<Verdict>, string]>([
   [{ dns: dnsIs('right') }, ''],
-  [{ dns: dnsIs('following') }, `Clients of ${record} follow after about a minute plus the DNS TTL.`],
+  [
+    { dns: dnsIs('following') },
+    `Clients that use ${record} will pick up the new endpoint in about a minute plus the DNS TTL.`,
+  ],
   [
     { misled: [east] },
-    'Clients that read only the parameter of us-east-1 do not reach the primary: the parameter points elsewhere.',
+    'Clients that read only the parameter in us-east-1 cannot reach the primary: the parameter points elsewhere.',
   ],
   [
     { misled: [east], isHighestMisleading: true },
-    'Clients that read the parameter of us-east-1 do not reach the primary: the parameter points elsewhere.',
+    'Clients that read the parameter in us-east-1 cannot reach the primary: the parameter points elsewhere.',
   ],
-  [{ cutOff: east }, 'Clients in us-east-1 do not reach the primary: that Region reports an outage.'],
+  [{ cutOff: east }, 'Clients in us-east-1 cannot reach the primary: that Region reports an outage.'],
   [
     { groups: [{ kind: 'key', state: 'unknown', why: 'why' }] },
-    'Clients that follow the key may not reach the primary: why.',
+    'Clients that follow the key may be unable to reach the primary: why.',
   ],
   [
     {
@@ -116,7 +119,7 @@ test.each<[Partial<Verdict>, string]>([
         { region: west, state: 'follows' },
       ],
     },
-    'Not all ECS services are known to follow: 1 stuck.',
+    'Some ECS services may not have picked up the new endpoint: 1 stuck.',
   ],
   [
     { services: [{ region: east, state: 'unknown', isSilent: true }] },
@@ -127,7 +130,7 @@ test.each<[Partial<Verdict>, string]>([
 );
 
 test('a cache under backups has a cluster in use, and no primary', () =>
-  expect(exceptionsOf({ misled: [east] }, { ...cache, dns: 'none' })).toContain('do not reach the cluster in use'));
+  expect(exceptionsOf({ misled: [east] }, { ...cache, dns: 'none' })).toContain('cannot reach the active cluster'));
 
 test('the services of a silent Region do not count', () => {
   const groups = everyGroup.slice(0, -1).map((each) => ({ ...each, state: 'served' }) as const);
@@ -146,9 +149,9 @@ const linesOf = (known: Partial<Known>, of = sessions): string[] => {
 };
 
 test.each<[string, Partial<Known>, RegExp[]]>([
-  ['no task', {}, [/^This needs no action.*gdf status sessions$/]],
+  ['no task', {}, [/^No action is needed.*gdf status sessions$/]],
   ['a verdict that is no proof', { clients: { state: 'unknown', detail: 'why' } }, [/^Find out first/]],
-  ['two open problems', { open: ['A', 'B'] }, [/^Still open: A, B\. Do what their pages say/]],
+  ['two open problems', { open: ['A', 'B'] }, [/^Still open: A, B\\. Follow the instructions in their pages/]],
   ['a move', { move: done }, [/^Restart your applications/, /Terraform/]],
   [
     'a move with its own advice on clients',

@@ -130,5 +130,5 @@ test('a finding that has ended is no obstacle, although a difference goes on', (
 });
 
 test('a finding of a newer release is shown without advice', () => {
-  expect(describeFinding({ reason: 'Unheard', detail: 'd' })).toBe('To fix before the next failover: Unheard: d');
+  expect(describeFinding({ reason: 'Unheard', detail: 'd' })).toBe('Fix before the next failover: Unheard: d');
 });

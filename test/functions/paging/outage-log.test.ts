@@ -133,7 +133,7 @@ test.each<[topics: Topic[], what: string, outage: Outage, reason?: string, paged
   [[], 'it is about something else', silent, 'NoStandby', 1],
   [[], 'it was paged before the outage', silent, 'TakesNoWrites', -1],
   [[], 'it was not paged', silent, 'TakesNoWrites'],
-  [[], 'there is none', silent],
+  [[], 'there are none', silent],
   [['began'], 'another page reported the outage', paged(['began']), 'OutageIgnored', 1],
 ])('with a difference, an outage has the pages %j if %s', (...[topics, , outage, reason, at]) => {
   const pagedAt = at === undefined ? undefined : instant(at);

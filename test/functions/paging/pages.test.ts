@@ -29,8 +29,8 @@ import { intent } from '../../support/standing.ts';
 const datastore = 'sessions';
 const outage = instant(ago(120));
 const facts = { datastore, region: west, outage, beside: nothingBeside };
-const served: Availability = { state: 'served', detail: 'every shard of us-west-2 takes writes' };
-const unserved: Availability = { state: 'unserved', detail: 'us-east-1 does not answer us-west-2' };
+const served: Availability = { state: 'served', detail: 'every shard in us-west-2 accepts writes' };
+const unserved: Availability = { state: 'unserved', detail: 'us-west-2 cannot reach us-east-1' };
 const outcomeWith = (parts: Partial<Outcome>): Outcome => ({
   datastore,
   outcome: 'lossy',
@@ -130,7 +130,10 @@ const seen = {
   alarm: confirmation('clientView', 'down'),
   noPath: { ...confirmation('ownReach', 'unknown'), isDelegated: true },
   noAlarm: assessClientAlarms(Object({ clientAlarms: [] })),
-  noWitness: { ...confirmation('primaryApi', 'unknown'), detail: `no answer in ${west}, and no witness is configured` },
+  noWitness: {
+    ...confirmation('primaryApi', 'unknown'),
+    detail: `unreachable from ${west}, and no witness is configured`,
+  },
 };
 const unconfirmable = (...confirmations: Confirmation[]) => ({ confirmations, isUnconfirmable: true });
 const byWitness = unconfirmable(seen.noPath, seen.witness, seen.noAlarm);
@@ -164,7 +167,7 @@ test.each<[isOverride: boolean, what: string, facts: Partial<Evidence>]>([
 test('a run of an earlier release kept no last check, so its approval is told by the first one', () => {
   const assessment = checked(byWitness);
   const { body } = ended({ approvedBy: 'ada', objections: assessment.decision.objections }, [], { assessment });
-  expect(body).toContain('the approval took its place');
+  expect(body).toContain('the approval was used instead');
 });
 
 test('an approval was an override after all if the only source no longer confirmed right before the call', () => {
@@ -321,29 +324,29 @@ test('after a promotion call, a call for help does not use older evidence to say
       .join();
   expect(first({})).toMatch(/^The cache accepts writes/);
   for (const noted of ['unreadable', called] as const)
-    expect(first({ intent: noted })).toMatch(/^Whether clients can write is not known/);
+    expect(first({ intent: noted })).toMatch(/^Unknown whether clients can write/);
 });
 
 test('after a switchover that was taken back, the page does not call this Region the primary', () => {
   const { body } = help({ intent: { ...called, verifiedAt: instant(now) }, error: { Error: 'AnotherRegionPromoted' } });
-  expect(body).toMatch(/^Whether clients can write is not known: us-west-2 took writes, and another Region is/);
+  expect(body).toMatch(/^Unknown whether clients can write: us-west-2 took writes, and another Region is/);
 });
 
 test.each<[words: string, confirmations: Evidence['confirmations'] | undefined]>([
-  ['they could not at the last check of this run, at 12:00:00 UTC', undefined],
+  ['they could not when this run last checked, at 12:00:00 UTC', undefined],
   ['those in us-west-2 could not', [confirmation('ownReach', 'down')]],
   ['this run last checked at 12:00:00 UTC', []],
 ])('minutes after its last check, a run does not know who can write: %s', (words, confirmations) => {
   const state = { assessment: assessmentOf(confirmations && { confirmations }) };
   const { body } = help({ state, now: new Date(now + 300_000) });
-  expect(body).toMatch(new RegExp(`^Whether clients can write is not known: ${words}`));
+  expect(body).toMatch(new RegExp(`^Unknown whether clients can write: ${words}`));
 });
 
 test('a promotion that Reconcile finished says if the new primary came back empty', () => {
   const page = (lost?: string): string =>
     messageOf(finishedPage({ name: datastore, datastore: sessions, here: west, readAt: now }, called, lost)).body;
   expect(page()).toContain('hold its next apply');
-  expect(page('it holds no keys of clients')).toMatch(/Fill the cache again.*is lost: it holds no keys of clients/s);
+  expect(page('it contains no client keys')).toMatch(/Repopulate the cache.*is lost: it contains no client keys/s);
 });
 
 test('a call for help has the cause, the remedy and the request to try again', () => {
@@ -381,7 +384,7 @@ test.each([
 });
 
 test.each<[offered: boolean, what: string, name: string, message: string, state: Partial<RunState>]>([
-  [false, 'the own API does not answer', 'PromotionTimedOut', withCode('OwnApiUnread', 'm'), {}],
+  [false, 'the own API is not responding', 'PromotionTimedOut', withCode('OwnApiUnread', 'm'), {}],
   [false, 'the cluster takes writes', 'PromotionTimedOut', withCode('TakesWrites', 'm'), {}],
   [false, 'another cluster has left', 'SeparationNotCalled', withCode('SecondSeparation', 'm'), {}],
   [false, 'the promotion was throttled', 'PromotionRefused', 'm', { promotionError: { Error: 'PromotionThrottled' } }],
@@ -410,7 +413,7 @@ test('the page of a separated datastore leads to the rebuild steps, and offers n
 test('during an outage, people are told to wait for a change, and a primary does not read what it would lose', () => {
   const page = (parts: Partial<Evidence>): string =>
     messageOf(unservedPage({ ...facts, ...assessmentOf(parts), availability: unserved })).body;
-  expect(page({ change: { status: 'modifying', since: now } })).toMatch(/Wait some minutes.*Expected loss/s);
+  expect(page({ change: { status: 'modifying', since: now } })).toMatch(/Wait a few minutes.*Expected loss/s);
   expect(page({ change: { status: 'modifying', since: now - 3_600_000 } })).toContain('Decide whether to fail over');
   const roles: Evidence['roles'] = { here: 'PRIMARY', primary: west, disagree: [] };
   expect(page({ roles })).not.toContain('Expected loss');
@@ -427,7 +430,7 @@ test('a Region that cannot read its own role assesses no promotion of itself', (
 test.each<[advice: string, state: Availability['state'], preferred: string, published: string]>([
   ['Decide whether to fail over', 'unserved', west, east],
   ['Check first for a page from eu-central-1', 'unserved', 'eu-central-1', east],
-  ['Find out first whether clients can write', 'unknown', west, east],
+  ['First find out whether clients can write', 'unknown', west, east],
   ['point clients to us-east-1', 'unserved', west, west],
 ])(
   'a Region in which Reconcile fails says "%s" (%s, %s preferred, %s published)',
@@ -446,7 +449,7 @@ test('a request that nobody approved is not offered again while clients are serv
   const outcome = outcomeWith({ outcome: 'held', heldBy: 'Unanswered', overrideWith: { datastore } });
   const page = (availability: Availability) =>
     outcomePage({ outcome, state: { run: byHand, assessment: assessmentOf() }, availability });
-  expect(composed(page(served))).toMatchObject({ todo: saying(/^This needs no action/), requests: [] });
+  expect(composed(page(served))).toMatchObject({ todo: saying(/^No action is needed/), requests: [] });
   expect(page(unserved).requests).toHaveLength(1);
 });
 

@@ -51,12 +51,12 @@ test.each<[string, Partial<Seen>, object]>([
   [
     'a Region that is cut off has heard of its successor',
     { here: east, published: parameters(dark, old), successor: { epoch: { counter: 2, region: west } } },
-    { primary: 'us-east-1, DISPUTED', doubts: 'epoch 2 names us-west-2; no parameter was read in us-west-2' },
+    { primary: 'us-east-1, DISPUTED', doubts: 'epoch 2 names us-west-2; could not read a parameter in us-west-2' },
   ],
   [
     'a Region that is cut off still takes writes',
     { here: east, published: parameters(dark, old), groups: new Map([[west, dark]]) },
-    { primary: east, doubts: 'no parameter was read in us-west-2' },
+    { primary: east, doubts: 'could not read a parameter in us-west-2' },
   ],
   [
     'clients cannot write',
@@ -65,7 +65,7 @@ test.each<[string, Partial<Seen>, object]>([
   ],
   ['DNS leads its clients elsewhere', { availability: { ...served, dns: stranded } }, { primary: east }],
   [
-    'nothing is published here',
+    'no endpoint is published here',
     { published: parameters(answer(undefined), old), availability: undefined },
     { primary: 'unknown', epoch: 'unknown', clients: expect.stringContaining('not known') },
   ],

@@ -30,17 +30,21 @@ test.each<[string, Listing, Partial<Question>]>([
 );
 
 test.each<[string, Listing, Partial<Question>]>([
-  ['those in us-east-1 may have no network path to it', listing([east], false), {}],
-  ['those in us-east-1 may be down with their Region', listing([east], true), { from: east, origin: 'silent' }],
+  ['the services in us-east-1 may have no network path to it', listing([east], false), {}],
   [
-    'those in us-east-1 may be down with their Region, and those in us-west-2 have no tasks',
+    'the services in us-east-1 may be down along with their Region',
+    listing([east], true),
+    { from: east, origin: 'silent' },
+  ],
+  [
+    'the services in us-east-1 may be down along with their Region, and the services in us-west-2 have no running tasks',
     listing([east, west], true),
     { services: [silent, idle] },
   ],
 ])('no service is known to use the cluster if %s', (why, cache, seen) =>
   expect(warnings(cache, seen)).toEqual([
-    `No listed ECS service is known to use the cache in us-west-2: ${why}.`,
-    `A move to us-west-2 may help no listed ECS service: ${why}.`,
+    `No listed ECS service is known to be using the cache in us-west-2: ${why}.`,
+    `Moving to us-west-2 may not help any listed ECS service: ${why}.`,
   ]),
 );
 

@@ -57,7 +57,7 @@ const changing = (calledAt?: number) => ({ change: { status: 'modifying', since:
 test.each<[line: string, Partial<Availability>]>([
   ['The cache accepted writes at the last check: it takes writes.', { isDoubtful: true }],
   [
-    'at the last check: it takes writes. Clients that read only the parameter of us-east-1 do not reach',
+    'at the last check: it takes writes. Clients that read only the parameter in us-east-1 cannot reach',
     { isDoubtful: true, misled: [east] },
   ],
 ])('line 1 says "%s" for %j', (line, parts) => {
@@ -70,23 +70,31 @@ const settled = (reasons: string[], remaining: string[] = [], availability = ser
   problemsOverPage({ ...here, clients: availability, about: ['Differences'] })(reasons, remaining);
 
 test.each<Row>([
-  ['a reminder', difference('NoStandby', served, true), { has: 'writes. The problem: no standby Region answers.\n' }],
+  [
+    'a reminder',
+    difference('NoStandby', served, true),
+    { has: 'writes. The problem: no standby Region is responding.\n' },
+  ],
   ['an error', difference('AccessDenied', served), { has: 'The problem: Reconcile failed with AccessDenied.\n' }],
   ['an unchanged DNS record', difference('RecordNotChanged', stranded), { todo: forDns }],
   [
     'a reminder while DNS clients cannot write',
     difference('StandbyAway', stranded, true),
-    { todo: forDns, has: 'To correct that: Check the AWS Health Dashboard' },
+    { todo: forDns, has: 'To fix this problem: Check the AWS Health Dashboard' },
   ],
   ['a reminder of why they cannot', difference('RecordConflict', stranded, true), { todo: 'Make the DNS record' }],
-  ['its end, beside another', settled(['NoStandby'], ['RunAtWork']), { todo: 'Still open: RunAtWork. Do what its' }],
-  ['its end, beside two', settled(['NoStandby'], ['RunAtWork', 'ManyShards']), { has: 'their pages say' }],
+  [
+    'its end, beside another',
+    settled(['NoStandby'], ['RunAtWork']),
+    { todo: 'Still open: RunAtWork. Follow the instructions in its' },
+  ],
+  ['its end, beside two', settled(['NoStandby'], ['RunAtWork', 'ManyShards']), { has: 'their pages' }],
   ['its end, while DNS clients cannot write', settled(['NoStandby'], [], stranded), { todo: forDns }],
   ['the end of an error', settled(['AccessDenied']), { has: 'It works again' }],
   [
     'the end of a failed run',
     runFailedPage({ ...here, availability: served, failure: 'X' }),
-    { todo: 'This needs no action', has: 'only if the primary is not where you want it' },
+    { todo: 'No action is needed', has: 'only if the primary is not where you want it' },
   ],
   ['the same, with DNS elsewhere', runFailedPage({ ...here, availability: stranded, failure: 'X' }), { todo: forDns }],
 ])('the page of a difference: %s', expectWords);
@@ -142,12 +150,12 @@ const failing = (evidence: Partial<Evidence>): Page => {
 
 test.each<Row>([
   [
-    'a promotion is under way',
+    'a promotion is in progress',
     down(changing(ago(599))),
-    { subject: /promotion under way$/, todo: 'Wait: the promotion' },
+    { subject: /promotion in progress$/, todo: 'Wait: the promotion' },
   ],
-  ['it has taken ten minutes', down(changing(ago(600))), { todo: 'Call AWS Support' }],
-  ['another change is under way', down(changing()), { subject: /a change is under way$/ }],
+  ['it has taken ten minutes', down(changing(ago(600))), { todo: 'Contact AWS Support' }],
+  ['another change is under way', down(changing()), { subject: /change in progress$/ }],
   ['people declined', down({}, { declinedAt: instant(now) }), { has: 'The failover was declined at 12:00:00' }],
   ['they declined in an earlier outage', down({}, { declinedAt: instant(ago(121)) }), { lacks: 'declined' }],
   ['another Region comes first', down({ preferred: outside }), { todo: `Check first for a page from ${outside}` }],
@@ -193,7 +201,7 @@ const arriving = { dataArriving: { verdict: 'arriving', detail: 'd' }, badSince:
 const declined = { assessment: assessmentOf(), unapproved: { Error: 'ApprovalDeclined' } };
 
 test.each<Row>([
-  ['clients are served again', held(cooling, {}, { availability: served }), { todo: 'This needs no action' }],
+  ['clients are served again', held(cooling, {}, { availability: served }), { todo: 'No action is needed' }],
   ['only those of DNS are not', held(cooling, {}, { availability: stranded }), { todo: forDns }],
   [
     'people declined, and DNS is elsewhere',
@@ -202,7 +210,7 @@ test.each<Row>([
   ],
   ['nobody knows who can write', held(cooling, {}, { availability: unknown }), { todo: 'Find out first' }],
   ['the same, and a person asked', held(noOutageSeen, byHand, { availability: unknown }), { todo: 'Find out first' }],
-  ['a change is under way', held(changing()), { subject: /a change is under way$/, todo: 'Wait some minutes' }],
+  ['change in progress', held(changing()), { subject: /change in progress$/, todo: 'Wait a few minutes' }],
   ['another run is at work', closed({ run: aRun({ claim: 'refused' }) }), { subject: /another run is at work$/ }],
   ['nothing was assessed', closed({}), { lacks: 'fail over' }],
   ['confirmations are missing', held({ ...arriving, confirmations: [] }, byHand), { has: 'Replication from' }],
@@ -230,7 +238,7 @@ const withoutDns: Partial<RunState> = {
 };
 
 test.each<Row>([
-  ['a switchover has no proof', switchover({}), { has: 'for an unknown time.\nAcknowledged writes may be lost' }],
+  ['a switchover has no proof', switchover({}), { has: 'an unknown time.\nAcknowledged writes may be lost' }],
   ['it has a reason', switchover({ requestedBy: 'ada', reason: 'a test' }), { has: 'on purpose, by ada: a test.' }],
   [
     'the old primary still served',
@@ -281,7 +289,7 @@ test.each<Row>([
   [
     'a question during an overdue promotion',
     questionPage({ ...here, run: aRun(), assessment: assessmentOf(changing(now - 400_000)), request, token: 't' }),
-    { todo: 'The promotion of 11:53:20 UTC is overdue: call AWS Support, or approve a second call' },
+    { todo: 'The promotion requested at 11:53:20 UTC is overdue. Contact AWS Support or approve a second attempt' },
   ],
   [
     'a promotion that is late',

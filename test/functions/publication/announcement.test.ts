@@ -27,15 +27,15 @@ test.each([
   [{ epoch: parseEpoch('9 us-east-2') }, undefined],
   [
     { epoch: parseEpoch('4 us-east-2') },
-    'the key failover:primary holds the lower epoch "4 us-east-2" instead of "5 us-east-2"',
+    'the key failover:primary contains the lower epoch "4 us-east-2" instead of "5 us-east-2"',
   ],
   [
     { epoch: parseEpoch('9 us-west-2') },
-    'the key failover:primary holds the higher epoch "9 us-west-2" instead of "5 us-east-2"',
+    'the key failover:primary contains the higher epoch "9 us-west-2" instead of "5 us-east-2"',
   ],
   [
     { refusal: 'NOPERM' },
-    'the key failover:primary holds no epoch instead of "5 us-east-2" (the cache answers NOPERM)',
+    'the key failover:primary contains no epoch instead of "5 us-east-2" (the cache responds with NOPERM)',
   ],
 ])('a key leads to the primary only if it names its Region, under an epoch at least as high: %j', (found, why) => {
   expect(whyUnannounced(found, published)).toBe(why);

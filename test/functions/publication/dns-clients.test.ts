@@ -77,20 +77,20 @@ test.each<[string, DnsClients | undefined, Parameters<typeof dnsClientsFollowing
   expect(statesOf(dns && dnsClientsFollowing(dns, done))).toBe(states);
 });
 
-const cannot = 'do not reach the primary';
+const cannot = 'cannot reach the primary';
 test.each<[string, DnsClients | undefined, line: string, todo: string | undefined]>([
   ['DNS was not read', undefined, 'The cache accepts writes: why.', undefined],
   [
     'the record was just changed',
     after(west, { outcome: 'changed' }, { datastore: sessions }),
-    `The cache accepts writes: why. Clients of ${record} follow after about a minute plus the DNS TTL.`,
+    `The cache accepts writes: why. Clients that use ${record} will pick up the new endpoint in about a minute plus the DNS TTL.`,
     undefined,
   ],
   [
     'the record did not follow',
     after(west, failure(), { datastore: sessions }),
     `The cache accepts writes: why. Clients of ${record} ${cannot}: DNS points to another host.`,
-    `Point the clients of ${record} to ${b}, if they cannot wait for DNS.`,
+    `Point the clients that use ${record} to ${b} if they cannot wait for DNS.`,
   ],
   [
     'the flag stands in for it',
@@ -101,8 +101,8 @@ test.each<[string, DnsClients | undefined, line: string, todo: string | undefine
   [
     'the flag misleads',
     seen(a, a, b),
-    `The cache accepts writes: why. Clients of ${name} ${cannot}: the flag still points them to the refuge.`,
-    'Wait three minutes: Reconcile deletes the flag. If it cannot, the next page has the command.',
+    `The cache accepts writes: why. Clients of ${name} ${cannot}: the takeover flag still points them to the takeover Region.`,
+    'Wait three minutes: Reconcile will delete the takeover flag. If it cannot, the next page will include the command.',
   ],
 ])('the first two lines of a page if %s', (_, dns, line, todo) => {
   expect([clientsLine({ state: 'served', detail: 'why', dns }), dnsTodo(dns)]).toEqual([line, todo]);
@@ -144,6 +144,6 @@ test('a name that is right stays right when the record is written again', () => 
 test('the line on stranded clients also names a Region that misleads, and a doubt', () => {
   const dns: DnsClients = { endpoint: a, record: { name: record, host: b, state: 'elsewhere' } };
   const stranded = { state: 'served', detail: 'd', dns } as const;
-  expect(clientsLine({ ...stranded, misled: [west] })).toContain(`the parameter of ${west}`);
+  expect(clientsLine({ ...stranded, misled: [west] })).toContain(`the parameter in ${west}`);
   expect(clientsLine({ ...stranded, isDoubtful: true })).not.toBe(clientsLine(stranded));
 });

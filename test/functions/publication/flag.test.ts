@@ -63,7 +63,7 @@ test.each<[string, FlagInput, boolean]>([
   ['the epoch does not resolve', pass({ recordEpoch: failed('unknown') }, failing), false],
   ['there is no epoch, and the change failed', pass({ recordEpoch: answered(undefined) }, failing), true],
   ['there is no epoch in this network', pass({ recordEpoch: answered(undefined) }), false],
-  ['a shard takes no write', pass({ touch: touch({ wrote: false }) }, failing), false],
+  ['a shard does not accept writes', pass({ touch: touch({ wrote: false }) }, failing), false],
   ['ElastiCache names another primary', pass({ groups: new Map([[west, answered(groupView(east))]]) }, failing), false],
   ['another Region is published', pass({}, { ...failing, accepted: recordOf(east, 3) }), false],
   ['the pass holds', pass({}, { ...failing, accepted: undefined }), false],
@@ -126,7 +126,7 @@ test.each<[string, Partial<Observation>, before: string, after: string]>([
   [
     'while the flag is seen',
     { touch: touch({ first: takeover.endpoint }) },
-    `points to ${west}, by the flag`,
+    `points to ${west} because of the takeover flag`,
     'only if',
   ],
   [

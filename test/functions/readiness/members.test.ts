@@ -17,8 +17,8 @@ test.each<[told: string | undefined, primary: Partial<Member>, standby: Partial<
   [undefined, {}, { port: 6380 }, 'none'],
   ['accepts clients without TLS', { isTlsOptional: true }, {}],
   [undefined, {}, { isTlsOptional: true }],
-  ['us-east-1 has no login, and us-west-2 has an AUTH token', {}, { hasAuthToken: true }],
-  ['us-east-1 has a user group, and us-west-2 has no login', group('shop'), {}],
+  ['us-east-1 has no login, but us-west-2 has an AUTH token', {}, { hasAuthToken: true }],
+  ['us-east-1 has a user group, but us-west-2 has no login', group('shop'), {}],
   ['lacks these users of us-east-1: shop', group('default', 'shop'), group('default', 'admin')],
   [undefined, group('shop'), { ...group('shop', 'admin'), userGroups: ['another-id'] }],
 ])('the difference is "%s" between %j and %j', (told, primary, standby, dns = undefined) => {

@@ -54,7 +54,7 @@ test.each<[what: string, Observation, findings: object[]]>([
   ['ends when the cache is up to date', cache([aged(1)]), []],
   ['stays while the cache cannot be read', primaryLost({ touch: failed('dark') }), [stopped]],
   ['stays while Probe has stored nothing', primaryLost({ probe: undefined }), [stopped]],
-  ['stays while a shard shows no heartbeat', cache([loading, aged(1, 'b')]), [stopped]],
+  ['stays while a shard has no heartbeat', cache([loading, aged(1, 'b')]), [stopped]],
   [
     'keeps its name while the cache catches up',
     cache([aged(600)]),

@@ -22,7 +22,11 @@ const reminder = expect.objectContaining({ kind: 'settled' });
 test.each<[string, object, Facts]>([
   ['its own host is edited', repair, { mine: edited }],
   ['that, and it is no longer called separated', repair, { mine: recordOf(west, 2, { primary: foreign }) }],
-  ['that, and a shard takes no write', held('TakesNoWrites'), { mine: edited, rest: { touch: writing(false) } }],
+  [
+    'that, and a shard does not accept writes',
+    held('TakesNoWrites'),
+    { mine: edited, rest: { touch: writing(false) } },
+  ],
   ['the other Region has a higher foreign host', repair, { theirs: recordOf(east, 9, { primary: foreign }) }],
   ['the other Region can repair its own copy', reminder, { theirs: edited }],
   [
@@ -60,7 +64,7 @@ test.each<[string, object, Facts]>([
     { mine: { ...higher, primaryRegion: region, epoch: { counter: 9, region } } },
   ],
   ['the standby has a higher epoch', adopt(promotedAt), { theirs: higher }],
-  ['that, and the standby sees itself as the primary', held('RolesUnclear'), { theirs: higher, other: seen(east) }],
+  ['that, and the standby reports itself as the primary', held('RolesUnclear'), { theirs: higher, other: seen(east) }],
   ['the standby can repair its own copy', reminder, { theirs: { ...real, primary: foreign } }],
 ])('an edit, as the primary sees it: %s', (_, expected, given) => {
   const facts = {
@@ -113,8 +117,8 @@ test('no page learns a foreign host as the one to which DNS should point', () =>
 });
 
 test.each([
-  [1, 'read only the parameter of us-east-1'],
-  [2, 'read the parameter of us-east-1'],
+  [1, 'read only the parameter in us-east-1'],
+  [2, 'read the parameter in us-east-1'],
 ])('with an edit under epoch %i, a page excepts the clients that %s', (counter, words) => {
   const theirs = recordOf(west, counter, { primary: foreign });
   const { situation } = assessObservation(

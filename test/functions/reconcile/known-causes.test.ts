@@ -30,11 +30,11 @@ const isWaking = (reason: Parameters<typeof aProblem>[0], { facts = {}, theirs =
   }).some(wakes);
 
 test.each([
-  [false, 'the cache has not answered since it was replaced', {}],
+  [false, 'the cache has not responded since it was replaced', {}],
   [true, 'it is still down when the page is repeated', { isPaged: true }],
   [true, 'it has answered since', { facts: lastRead(240) }],
   [true, 'it was a standby all along', { facts: lastRead(600, false) }],
-  [true, 'it answers, and refuses the login', { facts: cacheThat('alive') }],
+  [true, 'it answers, and rejects the credentials', { facts: cacheThat('alive') }],
   [true, 'no failover is known', { facts: { published: new Map() } }],
   [true, 'no check is recorded', { facts: { probe: undefined } }],
 ])('StandbyDown wakes people: %s, if %s', (expected, _, given) => {

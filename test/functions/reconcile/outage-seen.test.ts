@@ -57,8 +57,8 @@ const point = (value: number, seconds = 10) => ({ recent: [{ at: new Date(ago(se
 const long = (seconds: number) => ({ periodSeconds: 300, ...point(0, seconds) });
 
 test.each<[holds: boolean, why: string, data?: Parts, reach?: Parts]>([
-  [true, 'no data arrives, and the primary is not known to be reachable'],
-  [true, 'nothing is known of the primary', {}, { state: 'INSUFFICIENT_DATA', recent: [] }],
+  [true, 'no data is arriving, and the primary is not known to be reachable'],
+  [true, 'nothing is known about the primary', {}, { state: 'INSUFFICIENT_DATA', recent: [] }],
   [true, 'the primary was reachable long ago', {}, { state: 'INSUFFICIENT_DATA', ...point(1, 181) }],
   [true, 'the data is just fresh', { periodSeconds: undefined, ...point(0, 180) }],
   [true, 'the data is within three long periods', long(900)],

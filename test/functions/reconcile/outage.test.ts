@@ -83,7 +83,7 @@ test.each<[topic: string | undefined, what: string, Applied, outage?: Outage]>([
   [undefined, 'people heard in this outage that the cluster is no member', notAMember(500)],
   ['held', 'people heard before this outage that the cluster is no member', notAMember(700)],
   [undefined, 'the primary pages its own difference', lost(groups(seen(west)), { problems: [aProblem('X')] })],
-  [unpublished, 'another Region is the primary, and is not published', lost(elsewhere)],
+  [unpublished, 'another Region is the primary but is not published', lost(elsewhere)],
   [undefined, 'the unpublished primary was paged', lost(elsewhere), down(paged(unpublished, 500))],
   ['held', 'the Regions disagree about the primary', lost(disputed)],
   [
@@ -115,7 +115,7 @@ test.each<[page: Partial<DuePage> | undefined, what: string, Applied, Outage]>([
   [{ topic: 'held:AutomationOff' }, 'a run would hold', off(), { ...down(), downSince: at(120) }],
   [undefined, 'a question has just expired', expired(true), down(paged('question', 500))],
   [{ topic: 'held:' }, 'its run has ended too', expired(false), down(paged('question', 500))],
-  [undefined, 'a change is under way, and has time', moving, { ...down(), downSince: at(130) }],
+  [undefined, 'change in progress, and has time', moving, { ...down(), downSince: at(130) }],
   [{ wakesAgain: true }, 'it is worse during a change', moving, worse(120)],
   [undefined, 'a run has just been started', off({ retrigger: { attempts: 1, lastAttemptAt: at(0) } }), down()],
 ])('a pass pages %j if %s', (page, _, applied, outage) => {
@@ -169,7 +169,7 @@ test.each<[noted: string[], what: string, Applied]>([
 });
 
 test.each([
-  ['PromotionUndone', 'nothing is published', undefined],
+  ['PromotionUndone', 'no endpoint is published', undefined],
   ['PromotionUndone', 'this Region is still published', recordOf(west, 2)],
   ['PromotionUndone', 'the old primary has published itself again', recordOf(east, 3, { promotedAt: at(5) })],
   ['X', 'people have switched back', recordOf(east, 3)],
@@ -280,7 +280,7 @@ test.each<[isNoted: boolean, what: string, Applied]>([
   [false, 'a change began three minutes ago, and every Region answers', changing(180)],
   [true, 'that change takes longer', changing(181)],
   [true, 'that change is no move any more', changing(271)],
-  [true, 'this Region is separated, and takes no writes', lost(separated)],
+  [true, 'this Region is separated, and is not accepting writes', lost(separated)],
   [false, 'nothing was ever published, and nothing has failed', passOver(unpublishedHere)],
   [
     true,

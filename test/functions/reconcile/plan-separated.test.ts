@@ -35,7 +35,11 @@ type Row = readonly [what: string, expected: object, facts: Facts, standing?: Pa
 test.each<Row>([
   ['its run died after the call: finished', finish, { rest: noted(called) }],
   ['its run died, and it still sees the group', finish, { own: remains(east), rest: noted(called) }],
-  ['its run died, and a shard takes no write', held('TakesNoWrites'), { rest: { ...noted(called), ...silent } }],
+  [
+    'its run died, and a shard does not accept writes',
+    held('TakesNoWrites'),
+    { rest: { ...noted(called), ...silent } },
+  ],
   ['its run is at work', held('RunAtWork'), { rest: noted(called) }, { intentOwner: 'alive' }],
   ['another was promoted since', copy, { other: seen(east), theirs: east3, rest: noted(called) }],
   ['it left without us', held('NotAMember'), {}],
@@ -45,10 +49,10 @@ test.each<Row>([
     held('NotAMember'),
     { own: answered({ status: 'available', members: [] }) },
   ],
-  ['it is published', reminded('on its own'), { mine: separated, rest: done }],
+  ['it is published', reminded('standalone'), { mine: separated, rest: done }],
   ['its parameter was overwritten', finish, { rest: { ...done, published: new Map([[west, garbled]]) } }],
   ['a person published it', { kind: 'adopt' }, { mine: byHand }],
-  ['a person published it, and a shard takes no write', held('TakesNoWrites'), { mine: byHand, rest: silent }],
+  ['a person published it, and a shard does not accept writes', held('TakesNoWrites'), { mine: byHand, rest: silent }],
   ['it is a member, and no primary', held('PrimaryUnpublished'), { mine: separated, own: seen(east), rest: joined }],
   ['people have rebuilt with it', reminded('still published'), { mine: separated, own: seen(west), rest: joined }],
 ])('Reconcile in a separated Region: %s', (_, expected, facts, standing = { intentOwner: 'dead' }) => {

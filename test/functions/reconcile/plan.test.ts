@@ -66,10 +66,10 @@ const settled: readonly Row[] = [
   ['settled', 'the published primary is the primary', {}],
   [
     'settled',
-    'the published primary is the primary, and another Region has an older record',
+    'the published primary is the primary but another Region has an older record',
     { ...agreed, mine: west2 },
   ],
-  ['settled', 'nothing is published, and another Region is the primary', { mine: 'none', theirs: 'none' }],
+  ['settled', 'no endpoint is published, and another Region is the primary', { mine: 'none', theirs: 'none' }],
   ['first', 'nothing was ever published, and every Region agrees', nothing],
   [
     'RolesUnclear',
@@ -78,12 +78,12 @@ const settled: readonly Row[] = [
   ],
   [
     'PrimaryUnpublished',
-    'nothing was ever published, and another Region does not answer',
+    'nothing was ever published, and another Region is not responding',
     { ...nothing, other: failed('dark'), theirs: 'dark' },
   ],
   [
     'PrimaryUnpublished',
-    'nothing was ever published, and the parameter of another Region cannot be read',
+    'nothing was ever published, and the parameter in another Region cannot be read',
     { ...nothing, theirs: 'dark' },
   ],
   [
@@ -91,10 +91,10 @@ const settled: readonly Row[] = [
     'nothing was ever published, and the DNS name does not resolve',
     { ...nothing, rest: { recordEpoch: failed('unknown') } },
   ],
-  ['TakesNoWrites', 'nothing was ever published, and a shard takes no write', { ...nothing, rest: silent }],
+  ['TakesNoWrites', 'nothing was ever published, and a shard does not accept writes', { ...nothing, rest: silent }],
   ['Unreadable', 'the own parameter cannot be read', { mine: 'dark' }],
   ['Unreadable', 'the own parameter was not read', published([east, answered(east1)])],
-  ['Unreadable', 'the own API does not answer', { own: failed('dark') }],
+  ['Unreadable', 'the own API is not responding', { own: failed('dark') }],
   ['Unreadable', 'the own API was not asked', { rest: { groups: new Map() } }],
   ['RolesUnclear', 'there is no primary', { own: seen('nowhere') }],
   ['NotAMember', 'this Region is no member', { own: answered({ ...groupView(east), members: [] }) }],
@@ -133,7 +133,7 @@ const ownCall: readonly Row[] = [
     later,
   ],
   ['RunAtWork', 'its run lives', called(), { intentOwner: 'alive' }],
-  ['TakesNoWrites', 'a shard takes no write', { ...promoted, rest: { ...noted(intent(2)), ...silent } }, dead],
+  ['TakesNoWrites', 'a shard does not accept writes', { ...promoted, rest: { ...noted(intent(2)), ...silent } }, dead],
   [
     'finish 2 us-west-2',
     'it was published, and Parameter Store still gives the value from before',
@@ -165,9 +165,9 @@ const adopted: readonly Row[] = [
   ['RolesUnclear', 'it was never seen SECONDARY', promoted, { memory: memory(undefined, false) }],
   ['RolesUnclear', 'nothing is remembered', promoted],
   ['RolesUnclear', 'another Region sees another primary', { ...promoted, other: seen(east) }, { memory: memory(1) }],
-  ['TakesNoWrites', 'a shard takes no write', { ...promoted, rest: silent }, { memory: memory(1) }],
+  ['TakesNoWrites', 'a shard does not accept writes', { ...promoted, rest: silent }, { memory: memory(1) }],
   ['TakesNoWrites', 'TouchCache fails', { ...promoted, rest: { touch: failed('unknown') } }, { memory: memory(1) }],
-  ['RunAtWork', 'a run is at work', withClaim('run-1'), { owner: 'alive', memory: memory(1) }],
+  ['RunAtWork', 'a run is in progress', withClaim('run-1'), { owner: 'alive', memory: memory(1) }],
   ['RunAtWork', 'a run may be at work', withClaim('run-1'), { owner: 'unknown', memory: memory(1) }],
   [
     'RunAtWork',
@@ -179,7 +179,7 @@ const adopted: readonly Row[] = [
   ['adopt', 'the run only waits', withClaim('run-1', true), { owner: 'alive', memory: memory(1) }],
   ['adopt', 'a person published it', brokenGlass],
   ['adopt', 'a person edited it, and not its copy', { ...agreed, mine: { ...west2, port: 1 }, theirs: west2 }],
-  ['TakesNoWrites', 'a person published it, and a shard takes no write', { ...brokenGlass, rest: silent }],
+  ['TakesNoWrites', 'a person published it, and a shard does not accept writes', { ...brokenGlass, rest: silent }],
   ['RolesUnclear', 'a person published it, and another Region disagrees', { ...brokenGlass, other: seen(east) }],
   [
     'copy 5 us-east-1',
@@ -195,13 +195,13 @@ const adopted: readonly Row[] = [
     { ...agreed, ...none, rest: incident({ epoch: epoch(3, east) }) },
   ],
   ['adopt', 'every Region names it, though its journal was lost', { ...misled, rest: highest(8, west) }],
-  ['RolesUnclear', 'one Region does not answer', { ...misled, other: failed('dark') }],
-  ['PrimaryUnpublished', 'a change is under way', { ...misled, other: answered(groupView(west, 'modifying')) }],
+  ['RolesUnclear', 'one Region is not responding', { ...misled, other: failed('dark') }],
+  ['PrimaryUnpublished', 'change in progress', { ...misled, other: answered(groupView(west, 'modifying')) }],
   ['adopt', 'its journal was lost, and every Region names it', { ...agreed, mine: west3, theirs: west3, rest: behind }],
   ['adopt', 'its journal and its record were lost', { ...agreed, mine: 'none', theirs: west3, rest: behind }],
   [
     'JournalBehind',
-    'its journal was lost, and one Region does not answer',
+    'its journal was lost, and one Region is not responding',
     { ...agreed, other: failed('dark'), mine: west3, rest: behind },
   ],
   [
@@ -211,7 +211,7 @@ const adopted: readonly Row[] = [
   ],
   [
     'Unconfirmed',
-    'a change is under way, and the Region of a higher epoch names this one',
+    'change in progress, and the Region of a higher epoch names this one',
     { ...agreed, other: answered(groupView(west, 'modifying')), mine: east1, theirs: east5 },
   ],
   ['JournalBehind', 'its journal was lost, and another Region is the primary', { mine: west3, rest: behind }],
@@ -238,7 +238,7 @@ const copied: readonly Row[] = [
     'its own API confirms it, while the API of this Region is dark',
     { ...moved, own: failed('dark') },
   ],
-  ['copy 2 us-west-2', 'nothing is published here', { ...moved, mine: 'none' }],
+  ['copy 2 us-west-2', 'no endpoint is published here', { ...moved, mine: 'none' }],
   ['Unconfirmed', 'its own API is dark', { ...moved, other: failed('dark') }],
   ['Unconfirmed', 'its Region was not read', { theirs: recordOf(outside, 9) }],
   ['Unconfirmed', 'only a third Region holds it, and its own publishes nothing', third(answered(undefined))],
@@ -246,13 +246,13 @@ const copied: readonly Row[] = [
   ['Unconfirmed', 'only a third Region holds it, and its own cannot be read', third(failed('dark'))],
   [
     'PrimaryUnpublished',
-    'both Regions name this one, which takes no writes yet',
+    'both Regions name this one, which is not accepting writes yet',
     { ...agreed, mine: west2, theirs: recordOf(east, 5), rest: { touch: writing(false) } },
   ],
   ['copy 1 us-east-1', 'somebody edited the copy here', { mine: { ...east1, port: 1 } }],
   [
     'settled',
-    'somebody edited the copy here, and the primary does not answer',
+    'somebody edited the copy here, and the primary is not responding',
     { mine: { ...east1, port: 1 }, theirs: 'dark' },
   ],
   ['copy 5 us-west-2', 'it is the own record, which was lost here', kept],
@@ -288,7 +288,7 @@ const own4 = { ...agreed, rest: noted(intent(4, { publishedAt: instant(now) })) 
 const journaled = incident({ epoch: epoch(2, west) });
 const mended: readonly Row[] = [
   ['copy 1 us-east-1', 'the primary publishes itself', overwritten(east1)],
-  ['Unconfirmed', 'the primary does not answer', overwritten(east1, { other: failed('dark') })],
+  ['Unconfirmed', 'the primary is not responding', overwritten(east1, { other: failed('dark') })],
   ['finish 4 us-west-2', 'it is the primary, by its own call', overwritten('dark', { ...own4, other: failed('dark') })],
   ['finish 4 us-west-2', 'it is the primary by its own call, beside an older copy', overwritten(west2, own4)],
   [

@@ -31,7 +31,7 @@ test('a new datastore that is configured as off only gets a reminder, without a 
   const look = observation({ rest: { datastore, automation: 'off' } });
   expect(forbiddenDifference(look, { kind: 'copy', undone: 'x' })).toEqual({
     reason: 'AutomationOff',
-    detail: 'x, but failover.config.ts says off',
+    detail: 'x, but failover.config.ts sets automation to off',
     isDaily: true,
     afterMs: 0,
     commands: [],
@@ -42,7 +42,7 @@ test('a new datastore that is configured as off only gets a reminder, without a 
 test('a repair that the switch forbids is paged only if it stays undone', () => {
   const look = observation({ rest: { automation: 'off' } });
   expect(forbiddenDifference(look, { kind: 'settled', undone: 'x' })).toMatchObject({
-    detail: 'x, but the switch is off',
+    detail: 'x, but the automation switch is off',
     afterMs: transientMs,
     commands: [{ command: { parts: expect.arrayContaining([aws('ssm delete-parameter'), switchName('sessions')]) } }],
   });

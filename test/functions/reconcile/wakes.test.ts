@@ -122,8 +122,8 @@ test('a Region that has left the Global Datastore waits for the page of another 
 });
 
 test.each<[boolean, string, Facts]>([
-  [true, 'its own cache takes no writes', { other: seen(east), rest: { touch: writing(false) } }],
-  [true, 'the separated Region does not answer', { here: east, own: seen(east), other: failed('dark') }],
+  [true, 'its own cache is not accepting writes', { other: seen(east), rest: { touch: writing(false) } }],
+  [true, 'the separated Region is not responding', { here: east, own: seen(east), other: failed('dark') }],
   [false, 'the separated Region answers, and so watches itself', { here: east, own: seen(east) }],
 ])('after a separation, a Region notes an outage: %s, if %s', (expected, _, facts) => {
   expect(nextOutage(leading({ mine: separated, theirs: separated, ...facts }), now) !== undefined).toBe(expected);
@@ -199,7 +199,7 @@ test.each<[problem: string | undefined, what: string, parts: Partial<Applied>]>(
   [undefined, 'the change moves no clients', { action: copying(east), ...offSince(900) }],
 ])('beside a paged AutomationOff, %s is paged at once if %s', (problem, _, parts) => {
   const pass = leading({ mine: old, theirs: old, rest: journal({ outage: down() }) }, parts);
-  const unsettled = { reason: 'AutomationOff', detail: 'the switch is off', afterMs: 0 } as const;
+  const unsettled = { reason: 'AutomationOff', detail: 'the automation switch is off', afterMs: 0 } as const;
   const due = problemsOf(pass, { unsettled, now: new Date(now) }).filter((each) => delayOf(each) === 0);
   expect(due.map(({ reason }) => reason)).toEqual(['AutomationOff', ...(problem ? [problem] : [])]);
 });
@@ -212,7 +212,7 @@ test('stranded clients stay a problem after AutomationOff was paged again', () =
     pagedAt: at(5),
   }));
   const pass = leading({ mine: old, theirs: old }, { action: copying('eu-central-1'), ...knowing({ standing }) });
-  const unsettled = { reason: 'AutomationOff', detail: 'the switch is off' } as const;
+  const unsettled = { reason: 'AutomationOff', detail: 'the automation switch is off' } as const;
   expect(problemsOf(pass, { unsettled, now: new Date(now) })).toContainEqual(
     expect.objectContaining({ reason: 'NotFollowing' }),
   );

@@ -82,7 +82,7 @@ test.each<[what: string, Facts, words: string | undefined]>([
   ['is not found while the own promotion settles', alone(noted(intent(2))), undefined],
   ['is not found for a Region that is still lost', alone({ incident: { datastore: 'sessions', outage } }), undefined],
   ['is not found if the successor is known', alone({ recordEpoch: answered({ counter: 3, region: east }) }), undefined],
-  ['is not found while the primary takes no writes', alone({ touch: writing(false) }), undefined],
+  ['is not found while the primary is not accepting writes', alone({ touch: writing(false) }), undefined],
   ['is not found while all Regions answer', { ...alone(), other: seen(west) }, undefined],
   ['is found if the pause of a switchover has ended', switching({}), 'us-east-1 takes writes again'],
   ['is not found while that pause holds', switching({}, {}), undefined],

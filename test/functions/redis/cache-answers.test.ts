@@ -31,9 +31,9 @@ test.each([
 });
 
 test.each([
-  ["NOPERM User app has no permissions to run the 'info' command", /^refuses a command .*'info' command$/],
-  ["ERR unknown command 'set', with args beginning with: 'key' ", /^refuses a command .*'set'$/],
-  ['WRONGPASS invalid username-password pair', /^refuses the login .*: WRONGPASS$/],
+  ["NOPERM User app has no permissions to run the 'info' command", /^rejects a command .*'info' command$/],
+  ["ERR unknown command 'set', with args beginning with: 'key' ", /^rejects a command .*'set'$/],
+  ['WRONGPASS invalid username-password pair', /^rejects the credentials .*: WRONGPASS$/],
   ['NOREPLICAS Not enough good replicas to write.', /min-replicas-to-write/],
   ['ERR something odd', /something odd/],
 ])('"%s" keeps its cause', (message, words) => {
@@ -124,8 +124,8 @@ const mute = { heartbeat: undefined };
 // told.
 test.each<[role: ProbeMemory['role'], why: RegExp | undefined, what: string, touch: Parameters<typeof blindness>[1]]>([
   ['SECONDARY', undefined, 'every shard shows heartbeat and offset', seen({}, { shard: '1' })],
-  ['SECONDARY', /^shard 1 .*NOPERM/, 'one shows no heartbeat', seen({}, { shard: '1', ...mute, refusal: 'NOPERM' })],
-  ['SECONDARY', /^shard 0 /, 'one shows no offset', seen({ offset: undefined })],
+  ['SECONDARY', /^shard 1 .*NOPERM/, 'one has no heartbeat', seen({}, { shard: '1', ...mute, refusal: 'NOPERM' })],
+  ['SECONDARY', /^shard 0 /, 'one does not report an offset', seen({ offset: undefined })],
   ['SECONDARY', /it was unknown/, 'TouchCache fails', failed('unknown')],
   ['SECONDARY', /address/, 'its own cache has no address', local(undefined)],
   ['SECONDARY', /too late/, 'its cache fails unclearly', local({ reach: 'unknown', detail: 'too late', shards: [] })],

@@ -29,15 +29,15 @@ test.each<[string, number, string]>([
 test.each<[string, string, string]>([
   ['a first byte that starts nothing', 'x', 'it does not speak RESP2'],
   ['a push', '>1\r\n_\r\n', 'it does not speak RESP2'],
-  ['one answer too many', '$-1\r\n$', 'it answered what nobody asked'],
-  ['a line that ends by half', '+PONG\n', 'a line did not end where it must'],
-  ['a line without end', `+${'x'.repeat(70_000)}`, 'a line did not end where it must'],
-  ['a text that is longer than it said', '$3\r\nabcd\r\n', 'a text did not end where it said'],
-  ['a length that is none', '$-5\r\n', 'a length is none'],
-  ['a number that is none', ':1.5\r\n', 'a number is none'],
-  ['more text than any answer has', '$16777217\r', 'it announced more text than any answer has'],
-  ['more items than any answer has', '*600000\r\n*600000\r', 'it announced more items than any answer has'],
-  ['lists that are nested too deeply', '*1\r\n'.repeat(9), 'its lists are nested too deep'],
+  ['one answer too many', '$-1\r\n$', 'it sent an unsolicited reply'],
+  ['a line that ends by half', '+PONG\n', 'a line was not terminated correctly'],
+  ['a line without end', `+${'x'.repeat(70_000)}`, 'a line was not terminated correctly'],
+  ['a text that is longer than it said', '$3\r\nabcd\r\n', 'a string did not match its declared length'],
+  ['a length that is none', '$-5\r\n', 'it sent an invalid length'],
+  ['a number that is none', ':1.5\r\n', 'it sent an invalid number'],
+  ['more text than any answer has', '$16777217\r', 'it declared a longer string than any valid reply has'],
+  ['more items than any answer has', '*600000\r\n*600000\r', 'it declared more items than any valid reply has'],
+  ['lists that are nested too deeply', '*1\r\n'.repeat(9), 'its arrays are nested too deeply'],
 ])('the guard refuses %s, however it is split into packets', (_, text, problem) => {
   for (const atOnce of pieces) expect(problemOf(text, { asked: 1, atOnce })).toMatch(problem);
 });
@@ -55,5 +55,5 @@ test.each([
 
 test('a reply that is larger than any valid answer is refused', () => {
   const text = `$12582912\r\n${'x'.repeat(12 * 2 ** 20)}\r\n`;
-  expect(problemOf(text + text, { asked: 2, atOnce: 2 ** 20 })).toBe('it said more than any answer takes');
+  expect(problemOf(text + text, { asked: 2, atOnce: 2 ** 20 })).toBe('it sent more data than any valid reply');
 });

@@ -3,7 +3,7 @@ import { answered, begun, isUnsettled, settled } from '../../../functions/restar
 import { after, answer, aRestart, aService, at, deployed, noAnswer } from './fixtures.ts';
 
 const now = after(5);
-const refused = { reason: 'NotCalled', detail: 'the call of ECS failed: denied' };
+const refused = { reason: 'NotCalled', detail: 'the ECS call failed: denied' };
 const called = aRestart({ state: 'called', stuck: refused });
 
 test.each([

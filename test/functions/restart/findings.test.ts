@@ -55,7 +55,7 @@ test.each<[RegExp, Partial<Inspection>]>([
   [/^CheckFailed.*cannot be read/, { read: noAnswer }],
   [/^CheckFailed.*cannot be read/, { definition: noAnswer }],
   [/^CheckFailed.*names no task definition/, { definition: undefined }],
-  [/^RestartWouldFail.*cannot start the tasks of its newest deployment/, service({ deployments: failing })],
+  [/^RestartWouldFail.*cannot start the tasks in its latest deployment/, service({ deployments: failing })],
   [/^RestartWouldFail.*cannot start the tasks/, service({ deployments: [deployed(0, { rollout: 'FAILED' })] })],
   [
     /^RestartRisky.*fixed host of sessions in QUEUE_URL of its container web/,

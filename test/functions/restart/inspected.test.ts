@@ -55,7 +55,7 @@ test('a deployment keeps its first date, and is forgotten once ECS no longer sho
 test('the note says that a service has no tasks or another host, for as long as that is so or cannot be read', () => {
   const idle = { read: answer(aService({ desired: 0, tasks: 0 })) };
   const noted = inspected(undefined, anInspection({ ...idle, ...fixed('use1') }));
-  const found = { isIdle: true, otherHost: `REDIS_URL of its container web has the fixed host ${hostOf('use1')}` };
+  const found = { isIdle: true, otherHost: `REDIS_URL of its container web has the hard-coded host ${hostOf('use1')}` };
   expect(noted).toMatchObject(found);
   expect(inspected(noted, anInspection({ read: noAnswer, definition: undefined }))).toMatchObject(found);
   expect(Object.keys(inspected(noted, anInspection(fixed('usw2'))))).toEqual(['deployments', 'findings']);

@@ -40,8 +40,10 @@ test('the findings of a service share one page, which a stuck restart mutes', ()
   const problems = problemsOf(subject);
   expect(problems.map(({ isMuted }) => isMuted)).toEqual([undefined, true]);
   expect(problems.map((problem) => messageOf(problemPage(subject, problem)).body)).toEqual([
-    expect.stringMatching(/^The ECS service production\/web in us-west-2 does not follow sessions.*Stalled: why/s),
-    expect.stringMatching(/^This page reports no outage.*one\. two\./s),
+    expect.stringMatching(
+      /^The ECS service production\/web in us-west-2 has not picked up the new endpoint for sessions.*Stalled\. why/s,
+    ),
+    expect.stringMatching(/^This is not an outage.*one\. two\./s),
   ]);
 });
 
@@ -58,8 +60,8 @@ const followBody = (noted: ServiceNote, parts: Partial<Subject> = {}) => {
 };
 
 test.each<[ServiceNote, RegExp]>([
-  [followed, /services follow\n.* follow: no old task is left\.\nCheck/],
-  [{ ...followed, isIdle: true }, /services have no tasks\n.* have no tasks\.\nScale them up/],
+  [followed, /services follow\n.* have picked up the new endpoint, and no old tasks remain\.\nCheck/],
+  [{ ...followed, isIdle: true }, /services have no running tasks\n.* have no running tasks\.\nScale them up/],
   [{ ...followed, otherHost: 'X has it' }, /services follow\n.*also has a fixed host.*, but X has it\./s],
 ])('the first line of the page after a rollout says what is left: %#', (noted, words) =>
   expect(followBody(noted)).toMatch(words),
@@ -80,6 +82,6 @@ test('both pages of a rollout name the path that the configuration lacks', () =>
   ]);
   expect(followBody(followed, { noPathTo: east })).toMatch(path);
   expect(followBody(followed, { noPathTo: east })).toMatch(
-    /follow, but may lack a path\n.*is left\.\nCheck that your application can write.*\n\nApplications in us-west-2/,
+    /follow, but may not reach it\n.*is left\.\nCheck that your application can write.*\n\nApplications in us-west-2/,
   );
 });

@@ -20,26 +20,26 @@ const linesOf = (note: CallResult<RestartNote | undefined>, published = [recordO
   );
 
 test.each<[string, CallResult<RestartNote | undefined>]>([
-  ['needs no restart', noted(west)],
+  ['does not need a restart', noted(west)],
   ['is restarting: ECS is about to be called', noted(west, { state: 'due' })],
   ['is restarting: ECS was called', noted(west, {})],
   ['is restarting: half way', noted(west, { progress: 'half way' })],
   ['is stuck: why', noted(west, { stuck: { reason: 'Stalled', detail: 'why' } })],
-  ['follows: no old task was left 200 s after the change', noted(west, { state: 'follows', at: at(200) })],
-  ['is not known to follow: Restart has not run there lately', noted(west, { state: 'follows' }, at(-1))],
-  [`is behind: new tasks there still get ${endpointOf(east)}`, noted(east, { state: 'follows' })],
-  ['is not known to follow: Restart has not run there lately', noted(west, {}, at(-1))],
-  ['is not known to follow: Restart has not run there lately', noted(east, { state: 'follows' }, at(-1))],
-  ['is not known to follow: Restart has not seen a host', answer(aNote())],
-  ['is not known to follow: Restart has not seen a host', answer(undefined)],
-  ['is not known to follow: its Region does not answer', noAnswer],
-  ['is not known to follow: the note of Restart cannot be read: no', { outcome: 'refused', detail: 'no' }],
+  ['follows: the last old task had stopped 200 s after the change', noted(west, { state: 'follows', at: at(200) })],
+  ['is in an unknown state: Restart has not run in that Region recently', noted(west, { state: 'follows' }, at(-1))],
+  [`is behind: new tasks in that Region still get ${endpointOf(east)}`, noted(east, { state: 'follows' })],
+  ['is in an unknown state: Restart has not run in that Region recently', noted(west, {}, at(-1))],
+  ['is in an unknown state: Restart has not run in that Region recently', noted(east, { state: 'follows' }, at(-1))],
+  ['is in an unknown state: Restart has not seen a host', answer(aNote())],
+  ['is in an unknown state: Restart has not seen a host', answer(undefined)],
+  ['is in an unknown state: its Region is not responding', noAnswer],
+  ['is in an unknown state: the Restart record cannot be read: no', { outcome: 'refused', detail: 'no' }],
 ])('against the highest epoch, a service %s', (words, note) =>
   expect(linesOf(note)).toEqual([expect.stringContaining(`production/web in us-east-1 ${words}`)]),
 );
 
 test('without a published host, nothing is known', () =>
-  expect(linesOf(noted(west, { state: 'follows' }), [])).toEqual([expect.stringContaining('is not known to follow')]));
+  expect(linesOf(noted(west, { state: 'follows' }), [])).toEqual([expect.stringContaining('is in an unknown state')]));
 
 test('the state of a service without tasks stays, and its findings come with it', () => {
   const findings = [{ reason: 'RestartRisky', detail: 'why' }];

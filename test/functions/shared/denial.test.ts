@@ -28,7 +28,7 @@ const pageWith = (fact: string): string =>
 test.each([
   [
     `with an explicit deny in a service control policy: ${policy}`,
-    `an explicit deny in a service control policy (${policy}) forbids ssm:PutParameter. More permissions for the caller cannot help: those who manage your AWS organization must change it`,
+    `an explicit deny in a service control policy (${policy}) forbids ssm:PutParameter. Granting the caller more permissions will not help: your AWS organization administrators must change it`,
   ],
   ['with an explicit deny in a permissions boundary', 'an explicit deny in a permissions boundary forbids'],
   ['with an explicit deny in an identity-based policy', 'an explicit deny in an identity-based policy forbids'],

@@ -59,7 +59,7 @@ test.each<[what: string, told: RegExp, own: unknown, parts?: Partial<Known>]>([
   ['of another time', /promotion at/, { ...right, promotedAt: instant(ago(601)) }],
   ['of the promotion before', /promotion at/, right, publishing(recordOf(east, 6, later))],
   ['while a lower epoch has a later promotion', /promotion at/, right, publishing(record, recordOf(west, 3, later))],
-  ['of a record without a time', /no known time/, right, publishing(recordOf(east, 4))],
+  ['of a record without a time', /an unknown time/, right, publishing(recordOf(east, 4))],
   ['while a higher epoch is readable', /not published/, right, { recordEpoch: answered({ counter: 5, region: west }) }],
   ['while no record is readable', /not published/, right, publishing()],
   ['without a name', /by: /, { ...right, by: undefined }],

@@ -63,7 +63,7 @@ test.each<[string, string[], Facts, Record<string, MemberView | undefined>?]>([
   ['true values', [], {}],
   ['no values', [], { mine: 'none', theirs: 'dark' }],
   ['a foreign host', [west], { mine: edited }],
-  ['a foreign host, while its Region does not answer', [], { mine: edited }, { [east]: undefined }],
+  ['a foreign host, while its Region is not responding', [], { mine: edited }, { [east]: undefined }],
   ['a foreign host, while its cluster has no endpoints', [], { mine: edited }, { [east]: creating }],
   ['a Region without a member', [west], { mine: elsewhere }],
   ['a member that only the configuration lacks', [], { mine: elsewhere, own: withEurope }],

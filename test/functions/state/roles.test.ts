@@ -115,7 +115,7 @@ test.each<[first: string, later: string, what: string, parts: Partial<Observatio
   [
     'ask',
     'ask',
-    'neither this Region nor the witness gets an answer from it',
+    'it is unreachable from both this Region and the witness',
     { ...westDark, ...told(answered(witnessAnswer())) },
   ],
   ['wait', 'ask', 'it is dark from here only: the link may be cut', westDark],
@@ -157,7 +157,7 @@ test.each<
   [undefined, 'it was PRIMARY when it was weighed', { group: view(west) }, view(west)],
   ['no single Region', 'no Region is PRIMARY', { group: view('nowhere') }],
   ['modifying', 'a change began', { group: view(east, 'modifying') }],
-  ['modifying', 'a change is under way, and it was not heard before', { group: view(east, 'modifying') }, 'none'],
+  ['modifying', 'change in progress, and it was not heard before', { group: view(east, 'modifying') }, 'none'],
   [undefined, 'the change was weighed', { group: view(east, 'modifying') }, view(east, 'modifying')],
   ['2 us-west-2', 'it published a higher epoch', { group: failed('dark'), ...publishes(2, west) }],
 ])('right before a promotion, the other Region stops it with "%s": %s', (stopped, _, report, before = view(east)) => {

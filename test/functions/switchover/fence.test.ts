@@ -120,10 +120,10 @@ const tried = (parts: Partial<FencedShard>, detail?: string) =>
   answered<FenceAnswer>({ shards: [{ shard: '0', role: 'master', marked: true, ...parts }], detail });
 test.each<[guard: string | undefined, what: string, CallResult<FenceAnswer>]>([
   ['EngineTooOld', 'its version has no patch number', tried({ engine: 'redis 6.2' })],
-  ['FenceUnavailable', 'FenceCache does not answer', failed('dark')],
+  ['FenceUnavailable', 'FenceCache is not responding', failed('dark')],
   ['FenceUnavailable', 'no shard answers', answered({ shards: [] })],
   ['FenceUnavailable', 'not every shard was found', tried({}, 'a shard is missing')],
-  ['FenceUnavailable', 'a shard is silent', tried({ marked: false })],
+  ['FenceUnavailable', 'a shard is not responding', tried({ marked: false })],
 ])('%s holds a switchover if %s', (guard, _, result) => {
   expect(obstacleIn(result)?.guard).toBe(guard);
 });

@@ -59,15 +59,15 @@ witness-slow-2s                | witness <> all                 | slow 2000     
 replication-only               | primary <> secondaries         | cut replication       | Only the replication between the members is cut: clients, APIs and probes are fine.
 replication-lossy-30           | primary <> secondaries         | loss 0.3 replication  | Three in ten packets of the replication are lost, and nothing else.
 replication-slow-2s            | primary <> secondaries         | slow 2000 replication | Only the replication lags, by two seconds each way.
-cache-path-only                | primary <> secondaries         | cut cache             | The secondaries' probes do not reach the primary's cache; data arrives and clients are fine.
+cache-path-only                | primary <> secondaries         | cut cache             | The secondaries' probes cannot reach the primary's cache; data arrives and clients are fine.
 vpc-peering-only               | primary <> secondaries         | cut cache clients     | The peering of the members' VPCs is lost: no probe and no client gets across, replication and APIs do.
 api-path-only                  | primary <> all, primary        | cut api               | Nobody reaches the primary Region's APIs; its caches serve, and data arrives.
-api-between-members            | primary <> secondaries         | cut api               | The members do not reach each other's APIs; the witness reaches both.
+api-between-members            | primary <> secondaries         | cut api               | The members cannot reach each other's APIs; the witness reaches both.
 client-path-only               | primary <> all, primary        | cut clients           | Clients everywhere lose the primary's cache; probes and replication are fine.
 clients-of-secondaries         | secondaries <> all, secondaries | cut clients           | Clients lose the caches of the secondary Regions.
 resolver-only                  | members                        | cut dns               | The members' resolvers answer nothing.
 resolver-of-secondaries        | secondaries                    | cut dns               | The resolvers of the secondary Regions answer nothing.
-own-cache-of-secondaries       | secondaries                    | cut cache             | The secondaries' probes do not reach their own caches; replication does.
+own-cache-of-secondaries       | secondaries                    | cut cache             | The secondaries' probes cannot reach their own caches; replication does.
 own-cache-of-primary           | primary                        | cut cache             | The heartbeat writer does not reach its own cache; clients and replication are fine.
 cut-43-s                       | primary <> secondaries         | cut                   | The primary Region is cut from the other members for 43 seconds, as in the incident of October 2018.
 isolated-43-s                  | primary <> all                 | cut                   | The primary Region is alone for 43 seconds.

@@ -36,14 +36,14 @@ export const moved = (slot: number, { host, port }: { host: string; port: number
   `MOVED ${slot} ${host}:${port}`;
 
 /** Errors of connections, in the words of real-network.ts. */
-export const timedOut = (what: string): Error => failure(`no answer in time (${what})`, { name: 'TimeoutError' });
+export const timedOut = (what: string): Error => failure(`no response in time (${what})`, { name: 'TimeoutError' });
 export const connectionClosed = (): Error => failure('Connection is closed.');
 export const connectionRefused = (address: string, port: number): Error =>
   failure(`connect ECONNREFUSED ${address}:${port}`, { code: 'ECONNREFUSED' });
 export const connectionReset = (): Error => failure('read ECONNRESET', { code: 'ECONNRESET' });
 /** The error for an answer that the parser of ioredis does not understand. */
 export const notRedis = (): Error =>
-  failure('what answers there is no cache: it does not speak RESP2', { name: 'UnreadableReply' });
+  failure('the server at this address is not a cache: it does not speak RESP2', { name: 'UnreadableReply' });
 export const nameUnknown = (host: string): Error => failure(`getaddrinfo ENOTFOUND ${host}`, { code: 'ENOTFOUND' });
 /** The error for SERVFAIL, and for every other failure of a resolver. */
 export const resolverFailed = (host: string): Error => failure(`getaddrinfo EAI_AGAIN ${host}`, { code: 'EAI_AGAIN' });

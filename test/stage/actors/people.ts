@@ -20,7 +20,7 @@ export const createPeople = (world: SimulatedWorld, datastore: string): People =
   const ask = async (service: Service, operation: string, where: { region: string; input: unknown }) => {
     const { region } = where;
     const place = service === services.route53 ? route53Place : region;
-    if (!paths.reaches('outside', place, 'api')) throw new Error(`${place} does not answer people now`);
+    if (!paths.reaches('outside', place, 'api')) throw new Error(`people cannot reach ${place} now`);
     const detail = { by: 'people', region, operation };
     world.history.append({ kind: 'client', region, name: 'people:Acted', detail });
     return Object(await administratorCall(service, operation, { ...where, account }));

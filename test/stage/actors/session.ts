@@ -26,7 +26,7 @@ export const sessionIn = ({ config, clock, front }: SimulatedWorld): Session => 
     inTime: (who, look) =>
       Promise.race([
         look,
-        sleep(clock, timeoutMs).then(() => ({ outcome: 'dark', detail: `${who} did not answer` }) as const),
+        sleep(clock, timeoutMs).then(() => ({ outcome: 'dark', detail: `${who} did not respond` }) as const),
       ]),
     place: (region) => ({ region, account: config.account }),
     world: (region, more) => ({

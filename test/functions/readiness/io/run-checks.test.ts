@@ -164,7 +164,7 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
   ],
   [
     'PrimaryOutOfReach',
-    'us-east-1 takes no write from the network in us-west-2: NOPERM',
+    'us-east-1 does not accept writes from the network in us-west-2: NOPERM',
     ({ ports: { functions } }) => {
       const { touch } = functions;
       const remote = { reach: 'alive', wrote: false, refusal: 'NOPERM' } as const;
@@ -179,10 +179,10 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
     'lacks the address of the cluster in us-east-1',
     ({ ports }) => Object.assign(ports.journal, { readAddress: async () => undefined }),
   ],
-  ['SwitchForgotten', 'the switch is off', switchedOff('off', 2 * day)],
+  ['SwitchForgotten', 'the automation switch is off', switchedOff('off', 2 * day)],
   ['ChangeInProgress', 'the datastore is modifying since', changingFor(6 * 3600)],
   ['PromotionUntried', 'shows no promotion', ({ ports }) => ports.journal.notes.delete('rehearsed promotion')],
-  ['RehearsalOverdue', 'no alarm was tried', ({ ports }) => ports.journal.notes.delete('rehearsed alarm')],
+  ['RehearsalOverdue', 'no alarm was tested', ({ ports }) => ports.journal.notes.delete('rehearsed alarm')],
   [
     'MetricsMissing',
     'no data behind failover-sessions-data-arriving',

@@ -58,7 +58,9 @@ test('a difference that may end by itself is paged once, in its third minute', a
     expect(it.pages).toHaveLength(pages);
   }
   expect(subjects(it)).toEqual(['SwitchUnreadable']);
-  expect(it.pages[0]?.body).toMatch(/\nSwitchUnreadable: the switch of sessions counts as off: .*"untill"/);
+  expect(it.pages[0]?.body).toMatch(
+    /\nSwitchUnreadable: the automation switch for sessions is treated as off: .*"untill"/,
+  );
   it.ports.parameters.remove(west, switchParameter);
   await turn(it);
   expect(it.pages).toHaveLength(1);
@@ -177,16 +179,18 @@ test('while the switch is off, an outage is paged at once and every hour, with t
   turnSwitch(JSON.stringify({ automation: 'off', by: 'ada', until, reason: 'maintenance' }))(it);
   await minutes(it, 60);
   expect(subjects(it)).toEqual(['OutageIgnored']);
-  expect(it.pages[0]?.body).toContain('but the switch is off (by ada, until 2026-11-24 12:00:00 UTC, maintenance)');
+  expect(it.pages[0]?.body).toContain(
+    'but the automation switch is off (by ada, until 2026-11-24 12:00:00 UTC, maintenance)',
+  );
   // An invalid word does not count as a decision to turn automation off, so people are asked to decide.
   turnSwitch('on')(it);
   await minutes(it, 3);
   expect(subjects(it)).toEqual(['OutageIgnored', expect.stringContaining('outage of')]);
-  expect(it.pages[1]?.body).toContain('AutomationOff: the switch cannot be read, which counts as off');
+  expect(it.pages[1]?.body).toContain('AutomationOff: the automation switch cannot be read, which counts as off');
 
   const configured = stage({ config: configWith({ policy: { ...sessions.policy, automation: 'off' } }) });
   await turn(configured);
-  expect(configured.pages[0]?.body).toContain('but failover.config.ts says off.\n');
+  expect(configured.pages[0]?.body).toContain('but failover.config.ts sets automation to off.\n');
 });
 
 test('the page about an ignored outage offers a plain failover, unless a guard would hold it', async () => {
@@ -205,7 +209,7 @@ test('the page about an ignored outage offers a plain failover, unless a guard w
 const off = turnSwitch('off');
 test.each<[string, readonly Change[]]>([
   ['automation acts', []],
-  ['the switch is at observe', [turnSwitch('observe')]],
+  ['the automation switch is at observe', [turnSwitch('observe')]],
   ['a run of a person is at work', [off, claimedBy(arnOf('run-1'))]],
   ['the primary is well', [off, ({ reality }) => reality.dark.clear()]],
 ])('an outage is not reported as ignored if %s', async (_, happen) => {

@@ -44,7 +44,7 @@ test('a record that could not follow a failover is paged once a day, and once wh
     [],
   ]);
   it.ports.records.sets.splice(0, 1, cname);
-  expect((await toldIn(it, 10)).slice(1)).toEqual([expect.stringContaining('This needs no action')]);
+  expect((await toldIn(it, 10)).slice(1)).toEqual([expect.stringContaining('No action is needed')]);
 });
 
 test('a record that names a member which was never published is no conflict', async () => {
@@ -104,7 +104,9 @@ test('a primary that has been away from its home Region for a day is reported by
   const it = served();
   it.reality.now += 25 * 3_600_000;
   Object.assign(it.settings, { config: configWith({ gameDays: { home: east, soak: 10, criteria: { outage: 180 } } }) });
-  expect(await toldIn(it, 130)).toEqual([expect.stringContaining(`the primary is ${west}. Its home is ${east}`)]);
+  expect(await toldIn(it, 130)).toEqual([
+    expect.stringContaining(`the primary is ${west}, but its home Region is ${east}`),
+  ]);
 });
 
 test('a correct record that does not resolve is reported after ten minutes', async () => {

@@ -193,9 +193,9 @@ test('after a separation, people read what remains, even if the DNS record canno
 });
 
 test.each([
-  [3, 7, 'Fill the cache again'],
-  [500, 7, 'This needs no action'],
-  [3, 0, 'This needs no action'],
+  [3, 7, 'Repopulate the cache'],
+  [500, 7, 'No action is needed'],
+  [3, 0, 'No action is needed'],
 ])('an outage ends, a cache has %d heartbeats and had %d: people read "%s"', async (count, before, advice) => {
   const it = calm();
   const shards = before === 0 ? [] : [{ shard: '0', heartbeatCount: before, keys: 1000 }];
@@ -282,8 +282,8 @@ test('a lost journal is rebuilt once every Region names this one as the primary,
   it.ports.records.sets.splice(0);
   expect(await turn(it)).toBe('adopt');
   expect(incidentOf(it)?.epoch).toEqual({ counter: 4, region: west });
-  expect(it.pages.map(({ subject }) => subject)).toEqual([expect.stringContaining('JournalBehind is over')]);
-  expect(it.pages[0]?.body).toContain('This needs no action');
+  expect(it.pages.map(({ subject }) => subject)).toEqual([expect.stringContaining('JournalBehind resolved')]);
+  expect(it.pages[0]?.body).toContain('No action is needed');
 });
 
 test('a published epoch that the journal does not know stops every change, and people are told once', async () => {

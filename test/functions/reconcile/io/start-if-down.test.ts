@@ -29,16 +29,16 @@ test('during an outage, Reconcile starts runs at growing intervals, each with it
 
 const ended: Change = ({ endings }) => endings.set(arnOf('run-1'), { state: 'ended', at: new Date(ago(61)) });
 test.each<[runs: number, what: string, happen: Change]>([
-  [0, 'a run is at work', claimedBy(arnOf('run-1'))],
+  [0, 'a run is in progress', claimedBy(arnOf('run-1'))],
   [
     1,
     'a run only waits for people, and nothing speaks against a promotion',
     claimedBy(arnOf('run-1'), { yielding: true }),
   ],
   [1, 'the run that has the claim is dead', (it) => [claimedBy(arnOf('run-1')), ended].map((happen) => happen(it))],
-  [0, 'the switch is off', turnSwitch('off')],
-  [0, 'the switch is unreadable', turnSwitch('?')],
-  [1, 'the switch is at observe: the run decides and reports', turnSwitch('observe')],
+  [0, 'the automation switch is off', turnSwitch('off')],
+  [0, 'the automation switch is unreadable', turnSwitch('?')],
+  [1, 'the automation switch is at observe: the run decides and reports', turnSwitch('observe')],
   [0, 'data arrives', dataArrives],
   [0, 'the primary takes writes', ({ reality }) => reality.dark.clear()],
   [0, 'this Region is the primary', really({ primary: west })],

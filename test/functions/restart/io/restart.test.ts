@@ -156,7 +156,7 @@ test('one page says that the services follow, when the last rollout has ended', 
   expect(pages).toEqual([]);
   finish('worker');
   await minutes(3);
-  expect(subjectsOf(pages)).toEqual(['OK: sessions in us-west-2: its ECS services follow']);
+  expect(subjectsOf(pages)).toEqual(['OK: sessions in us-west-2: ECS services have the new endpoint']);
   expect(pages[0]?.body).toMatch(/production\/web in us-west-2 follows.*\nproduction\/worker in us-west-2 follows/);
 });
 
@@ -176,7 +176,7 @@ test('a move that comes while that page is sent gets a page of its own', async (
   await minutes(1);
   finish('web');
   await minutes(1);
-  expect(pages.map(({ body }) => /This Region publishes (\S+):/.exec(body)?.[1])).toEqual([
+  expect(pages.map(({ body }) => /Published endpoint in this Region: (\S+):/.exec(body)?.[1])).toEqual([
     endpointOf(west),
     endpointOf(east),
   ]);
@@ -204,7 +204,7 @@ test('the page comes once its own Region publishes the host again', async () => 
   const { pages, minutes, publish } = await replaced();
   await publish(west, 4);
   await minutes(1);
-  expect(subjectsOf(pages)).toEqual(['OK: sessions in us-west-2: its ECS services follow']);
+  expect(subjectsOf(pages)).toEqual(['OK: sessions in us-west-2: ECS services have the new endpoint']);
 });
 
 test('the page comes once the other Region answers with the same host', async () => {
@@ -212,7 +212,7 @@ test('the page comes once the other Region answers with the same host', async ()
   reality.dark.clear();
   ports.parameters.set(east, endpointParameter, JSON.stringify(recordOf(west, 2)));
   await minutes(1);
-  expect(subjectsOf(pages)).toEqual(['OK: sessions in us-west-2: its ECS services follow']);
+  expect(subjectsOf(pages)).toEqual(['OK: sessions in us-west-2: ECS services have the new endpoint']);
 });
 
 test('a rollback wakes people and is not forced again, and its repair resolves the incident', async () => {
