@@ -16,7 +16,7 @@ import type { World } from './world.ts';
 const REPORT = 'drill-report.json';
 const PAGE = 'drill-report.html';
 
-/** The drills are imported only here, so that --help and errors in the flags are printed at once. */
+/** The drills are imported lazily, so that --help and flag errors print immediately. */
 const play = async (setting: Setting & { readonly flags: Flags }) => {
   if (setting.flags.restore) return (await import('./drill/restore/run.ts')).runRestoreDrill(setting);
   const drilled = await (await import('./drill/run.ts')).runDrill(setting);
@@ -33,7 +33,7 @@ await runProgram(drillProgram, async () => {
   }
   const played = await (await import('./commands/played-config.ts')).played(flags);
   const screen = flags.json ? silentScreen : screenFor(process.stdout);
-  /** What a signal must end, newest first. */
+  /** The cleanup steps for a signal. They run in reverse order. */
   const ending: (() => Promise<void>)[] = [];
   const off = onSignals(async () => {
     screen.close();
@@ -49,13 +49,13 @@ await runProgram(drillProgram, async () => {
   const text = JSON.stringify(report, null, 2);
   writeFileSync(REPORT, `${text}\n`);
   if (html !== undefined) writeFileSync(PAGE, html);
-  const page = html === undefined ? 'No run was started, so there is no HTML report.' : `The report: ${resolve(PAGE)}`;
+  const page = html === undefined ? 'No run was started, so there is no HTML report.' : `Report: ${resolve(PAGE)}`;
   if (flags.json) console.log(text);
   else terminal.print(...summary, page);
   if (flags.keep && world) {
     ending.push(await announce(world));
     const print = flags.json ? terminal.say : terminal.print;
-    print('', ...cardLines(addressCard(world)), '', 'The sandbox keeps running. Ctrl-C ends it.');
+    print('', ...cardLines(addressCard(world)), '', 'The sandbox is still running. Press Ctrl-C to stop it.');
     return await new Promise<never>(() => {});
   }
   off();

@@ -30,7 +30,7 @@ import type { DrillKind } from './scene.ts';
 
 const noPromiseBroken: Check = {
   name: 'no-promise-broken',
-  title: () => `no promise of docs/safety.md was broken (${checkers.length} checkers)`,
+  title: () => `no guarantee in docs/safety.md was violated (${checkers.length} checkers)`,
   violations: ({ broken }) => broken.map(describeViolation),
 };
 
@@ -57,7 +57,7 @@ const checksOf: Readonly<Record<DrillKind, readonly Check[]>> = {
   'game-day': [gameDayPassed, nothingLost, executionsEnded, functionsHealthy, noPromiseBroken],
 };
 
-/** The result of one check. */
+/** The result of one check. `held` means that the check passed. */
 export interface Verdict {
   readonly check: string;
   readonly title: string;
@@ -65,17 +65,17 @@ export interface Verdict {
   readonly violations: readonly string[];
 }
 
-/** The most violations of one check that a report lists. */
+/** The maximum number of violations that a report lists per check. */
 const MOST = 10;
 
-/** Judges an observation. Pure. */
+/** Runs the checks against an observation. Pure. */
 export const judge = (observation: Observation): readonly Verdict[] => {
   const { scene, application } = observation;
   const verdicts = [
     ...(scene.losesRoute53 ? [nameFollowed] : []),
     ...checksOf[scene.kind],
     ...(scene.proxy ? [proxyFollowed, proxyLostNothing] : []),
-    // A planned move silences no primary, so the proxy turns to no replica.
+    // The primary keeps responding during a planned move, so the proxy never falls back to a replica.
     ...(scene.staleReads && scene.kind === 'loss' ? [proxyRead] : []),
   ].map(({ name, title, violations }) => {
     const found = violations(observation);
@@ -84,7 +84,7 @@ export const judge = (observation: Observation): readonly Verdict[] => {
   return [...verdicts, ...(application ? judgeApplication(application, keptUntil(observation)) : [])];
 };
 
-/** Only a loss of the Region excuses a lost write, and only one after the recovery point that the run reported. */
+/** Writes may only be lost in a Region outage, and only after the recovery point that the run reported. */
 const keptUntil = (observation: Observation): number => {
   const { recoveryPoint } = toldIn(observation);
   return observation.scene.kind === 'loss' && recoveryPoint ? Date.parse(recoveryPoint) : Number.POSITIVE_INFINITY;

@@ -12,19 +12,19 @@ export interface Flags extends ConfigFlags {
   /** A folder that `gdf export` wrote. */
   readonly exported?: string;
   readonly kind: DrillKind;
-  /** The drill of a backup, which has neither a primary nor a failover. */
+  /** Runs the backup restore drill, which does not involve a primary or a failover. */
   readonly restore: boolean;
-  /** The game day has an outage. */
+  /** The game day includes a staged outage. */
   readonly outage?: true;
-  /** Only test the restore. */
+  /** Only tests the restore. */
   readonly test?: true;
-  /** Route 53's control plane stays up although us-east-1 is lost. */
+  /** Route 53's control plane stays up even though us-east-1 is lost. */
   readonly route53Up?: true;
-  /** The client with default settings goes through the proxy. */
+  /** The client with default settings connects through the proxy. */
   readonly proxy?: true;
-  /** The proxy has `PROXY_STALE_READS`. */
+  /** The proxy runs with `PROXY_STALE_READS`. */
   readonly staleReads?: true;
-  /** An unchanged application runs as an ECS service, also if the configuration lists none. */
+  /** Runs an unmodified application as an ECS service, even if the configuration does not list one. */
   readonly restart?: true;
   readonly keys: number;
   readonly seed: number;
@@ -33,45 +33,51 @@ export interface Flags extends ConfigFlags {
 }
 
 export const help: readonly Line[] = [
-  `${drillProgram}: cuts off a whole Region of the sandbox, and shows the failover.`,
+  `${drillProgram}: simulates the loss of a Region in the sandbox and shows the failover.`,
   '',
   ...columns([
     ['--switchover', 'move a healthy primary instead'],
-    ['--game-day', 'play a game day instead: test the alarm, then move the primary away and home again'],
-    ['--outage', 'with --game-day: pause writes until a failover moves the primary; about four minutes'],
-    ['--restore', 'cut off the Region of a cache without a standby, and restore its backup in the other Region'],
-    ['--test', 'with --restore: cut off nothing, and test the restore with a temporary cluster'],
-    ['--kind KIND', "with --restore: make the demo's cache a serverless one (serverless), or a lone node (node)"],
+    ['--game-day', 'run a game day instead: test the alarm, then switch the primary over and back'],
+    ['--outage', 'with --game-day: pause writes until a failover moves the primary; takes about four minutes'],
+    ['--restore', 'cut off the Region of a cache that has no standby and restore its backup in the other Region'],
+    ['--test', 'with --restore: test the restore on a temporary cluster, without an outage'],
+    [
+      '--kind KIND',
+      "with --restore: make the demo's cache a serverless cache (serverless) or a standalone node (node)",
+    ],
     [
       '--route53-up',
       "keep Route 53's control plane up when us-east-1 is lost; without dns.takeover it always stays up",
     ],
-    ['--tls', 'give every cache TLS and a secret, as in production; needs openssl'],
-    ['--cluster-mode', 'give every cache cluster mode, with two shards'],
+    ['--tls', 'enable TLS and a password on every cache, as in production; requires openssl'],
+    ['--cluster-mode', 'enable cluster mode on every cache, with two shards'],
     [
       '--restart',
-      'add an unchanged application as an ECS service, which follows by a restart; ecsServices does that too',
+      'run an unmodified application as an ECS service that is restarted on the new endpoint; implied by ecsServices',
     ],
-    ['--proxy', 'send the client with default settings through the proxy of gdf proxy; needs haproxy'],
-    ['--stale-reads', 'with --proxy: set PROXY_STALE_READS, so that a replica answers reads in the outage'],
-    ['--config FILE', 'play this configuration (default: the demo)'],
-    ['--deployment NAME', 'play the configuration of this deployment'],
-    ['--exported DIR', 'deploy the export of that configuration'],
+    [
+      '--proxy',
+      'connect the client with default settings through the proxy that gdf proxy configures; requires haproxy',
+    ],
+    ['--stale-reads', 'with --proxy: set PROXY_STALE_READS, so that a replica serves reads during the outage'],
+    ['--config FILE', 'use this configuration (default: the demo)'],
+    ['--deployment NAME', "use this deployment's configuration"],
+    ['--exported DIR', "deploy the configuration's exported templates"],
     [
       '--keys N',
-      'with --restore: how many keys the cache holds (default: 1000000, or 100000 with --cluster-mode or --kind serverless)',
+      'with --restore: the number of keys in the cache (default: 1000000, or 100000 with --cluster-mode or --kind serverless)',
     ],
-    ['--seed N', 'the seed of all random numbers, to repeat a run (default: 1)'],
+    ['--seed N', 'the random seed, for repeating a run (default: 1)'],
     [
       '--timeout N',
-      'fail if the drill takes more seconds after its set-up (default: 180, or 480 with --outage, plus the persistence, plus 180 with an application)',
+      'fail if the drill takes more than N seconds after setup (default: 180, or 480 with --outage, plus the persistence, plus 180 with an application)',
     ],
-    ['--keep', 'leave the sandbox running at the end; Ctrl-C ends it'],
+    ['--keep', 'leave the sandbox running at the end; Ctrl-C stops it'],
     ['--json', 'print only the report, as JSON'],
-    ['--port N', 'the port of the AWS endpoint (default: a free one)'],
-    ['--redis-port N', 'the port of all Redis endpoints (default: a free one)'],
-    ['--dns-port N', 'the port of the DNS server (default: a free one)'],
-    ['--help', 'print this text'],
+    ['--port N', 'the port of the AWS endpoint (default: any free port)'],
+    ['--redis-port N', 'the port of all Redis endpoints (default: any free port)'],
+    ['--dns-port N', 'the port of the DNS server (default: any free port)'],
+    ['--help', 'print this help'],
   ]).map(indented),
   '',
   'The drill writes drill-report.html and drill-report.json.',
@@ -87,7 +93,7 @@ interface Kinds {
 const kindOf = (values: Kinds): DrillKind => {
   const given = (['switchover', 'game-day', 'restore'] as const).filter((kind) => values[kind]);
   if (given.length > 1)
-    throw new UsageError(`${given.map((kind) => `--${kind}`).join(' and ')} are different drills: give one of them`);
+    throw new UsageError(`${given.map((kind) => `--${kind}`).join(' and ')} are different drills: specify only one`);
   if (values.switchover) return 'switchover';
   return values['game-day'] ? 'game-day' : 'loss';
 };
@@ -103,12 +109,12 @@ interface KindFlags extends Kinds {
 const cacheKindOf = ({ kind, restore, config, deployment, exported, ...more }: KindFlags): Kind | undefined => {
   if (kind === undefined) return undefined;
   const { data: known } = Kind.safeParse(kind);
-  if (!known) throw new UsageError(`--kind takes serverless or node, not '${kind}'`);
-  if (!restore) throw new UsageError('only backups protect a cache of that kind: add --restore');
+  if (!known) throw new UsageError(`--kind expects serverless or node, not '${kind}'`);
+  if (!restore) throw new UsageError('that kind of cache can only be protected by backups: add --restore');
   if ((config ?? deployment ?? exported) !== undefined)
-    throw new UsageError("--kind changes only the demo: set kind on your configuration's first cache under backups");
+    throw new UsageError("--kind only applies to the demo: set kind on your configuration's first cache under backups");
   if (known === 'node' && more['cluster-mode'])
-    throw new UsageError('a lone node has no cluster mode: leave out --cluster-mode');
+    throw new UsageError('a standalone node does not support cluster mode: remove --cluster-mode');
   return known;
 };
 
@@ -119,8 +125,8 @@ interface ProxyFlags extends Kinds {
 
 const proxyOf = ({ proxy, 'stale-reads': staleReads, restore }: ProxyFlags): Pick<Flags, 'proxy' | 'staleReads'> => {
   const given = [proxy && '--proxy', staleReads && '--stale-reads'].filter(Boolean).join(' and ');
-  if (given && restore) throw new UsageError(`a proxy does not follow a restore: leave out ${given}`);
-  if (staleReads && !proxy) throw new UsageError('--stale-reads is a setting of the proxy: add --proxy');
+  if (given && restore) throw new UsageError(`a proxy does not follow a restore: remove ${given}`);
+  if (staleReads && !proxy) throw new UsageError('--stale-reads is a proxy setting: add --proxy');
   return { ...(proxy && { proxy }), ...(staleReads && { staleReads }) };
 };
 
@@ -152,19 +158,19 @@ const options = {
   'dns-port': text,
 } as const;
 
-/** Reads the command line. Throws `UsageError`. */
+/** Parses the command line. Throws `UsageError`. */
 export const readFlags = (args: readonly string[]): Flags => {
   const { values } = parse({ args: [...args], options }, `${drillProgram} --help`);
   if (values.test && !values.restore) throw new UsageError('--test tests a restore: add --restore');
   if (values.outage && !values['game-day']) throw new UsageError('--outage is a kind of game day: add --game-day');
-  if (values.restart && values.test) throw new UsageError('a test of a restore restarts nothing: leave out --restart');
+  if (values.restart && values.test) throw new UsageError('a restore test does not restart services: remove --restart');
   if (values.exported !== undefined && values.restart)
     throw new UsageError('--restart cannot add a service to an export: list ecsServices in the configuration');
   const numberOf = (flag: 'port' | 'redis-port' | 'dns-port'): number | undefined =>
     wholeNumber(`--${flag}`, values[flag], { least: 1, most: 65_535 });
   const [port, redisPort, dnsPort] = [numberOf('port'), numberOf('redis-port'), numberOf('dns-port')];
   const cacheKind = cacheKindOf(values);
-  // No pipeline spans shards, so a cluster takes longer for each key.
+  // Pipelines cannot span shards, so each key takes longer in cluster mode.
   const usualKeys = values['cluster-mode'] || cacheKind === 'serverless' ? 100_000 : 1_000_000;
   const timeout = wholeNumber('--timeout', values.timeout, { least: 30, most: 3600 });
   return {
@@ -191,7 +197,10 @@ export const readFlags = (args: readonly string[]): Flags => {
   };
 };
 
-/** How long a drill may take after its set-up. No run acts before the outage has lasted for the policy's `persistence`. */
+/**
+ * Returns the drill's time limit, excluding setup. Includes the policy's `persistence`, because no run acts before the
+ * outage has lasted that long.
+ */
 export const timeLimitMs = (
   { timeoutMs, outage, restart }: Pick<Flags, 'timeoutMs' | 'outage'> & { readonly restart?: true | undefined },
   persistence = 0,

@@ -11,7 +11,7 @@ interface Process {
   readonly residentKb: number;
 }
 
-/** Every process that this one started, directly or not. */
+/** Lists all descendants of a process, by default the current one. */
 export const descendants = (of: number = process.pid): Process[] => {
   const all = allProcesses();
   const below = (parent: number): Process[] =>
@@ -19,16 +19,16 @@ export const descendants = (of: number = process.pid): Process[] => {
   return below(of);
 };
 
-/** Memory of a process and of all that it started, in MB. Shared pages count for each process. */
+/** Returns the RSS of a process and its descendants, in MB. Shared pages are counted once per process. */
 export const residentMb = (of: number = process.pid): number => {
   const all = [...allProcesses().filter(({ pid }) => pid === of), ...descendants(of)];
   return Math.round(all.reduce((sum, { residentKb }) => sum + residentKb, 0) / 1024);
 };
 
-/** Whether a process exists and is no zombie. */
+/** Whether a process exists and is not a zombie. */
 export const isAlive = (pid: number): boolean => allProcesses().some((each) => each.pid === pid);
 
-/** Some containers have no `ps`, and macOS has no /proc. */
+/** Some containers do not have `ps`, and macOS does not have /proc. */
 const allProcesses = (): Process[] => (existsSync('/proc/self/status') ? fromProc() : fromPs());
 
 const fromPs = (): Process[] =>
@@ -38,7 +38,7 @@ const fromPs = (): Process[] =>
     .filter(([pid, , , state = '']) => pid !== undefined && pid !== '' && !state.startsWith('Z'))
     .map(([pid, parent, residentKb]) => ({ pid: Number(pid), parent: Number(parent), residentKb: Number(residentKb) }));
 
-/** proc(5), `status`: State begins with a letter. VmRSS is in kB, and absent if a process has no memory. */
+/** See `status` in proc(5): State starts with a letter. VmRSS is in kB, and is absent if the process has no memory. */
 const fromProc = (): Process[] =>
   readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
@@ -54,12 +54,12 @@ const read = (file: string): string | undefined => {
   try {
     return readFileSync(file, 'utf8');
   } catch {
-    // The process has ended.
+    // The process has exited.
     return undefined;
   }
 };
 
-/** The versions of this project, Node, the Redis server and the system. */
+/** Returns the versions of this project, Node, the Redis server and the operating system. */
 export const versionsOf = async (world: World): Promise<DrillReport['versions']> => ({
   project: projectVersion(),
   node: process.version,
@@ -84,7 +84,7 @@ const serverVersion = async ({ redis }: World): Promise<string> => {
     const valkey = field('valkey_version');
     return valkey === undefined ? `redis ${field('redis_version')}` : `valkey ${valkey}`;
   } catch {
-    // A busy machine may miss the time limit. The drill does not depend on the version.
+    // The call may time out on a busy machine. The drill does not depend on the version.
     return 'unknown';
   } finally {
     client.disconnect();

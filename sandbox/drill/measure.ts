@@ -5,7 +5,7 @@ interface Outage {
   readonly client: string;
   readonly acknowledged: number;
   readonly errors: number;
-  /** From the last acknowledgement of the old primary to the first of the new one. */
+  /** Time from the old primary's last acknowledgement to the new primary's first. */
   readonly outageMs: number | undefined;
   readonly backAt: number | undefined;
 }
@@ -17,7 +17,10 @@ export const outageOf = ({ name, writes, errors }: ObservedClient, { home, stand
   return { client: name, acknowledged: writes.length, errors, outageMs, backAt };
 };
 
-/** The longest time without an answer to a read behind the proxy, from the last answer before the drill's fault. */
+/**
+ * Returns the longest gap between successful reads through the proxy, starting from the last read before the drill's
+ * fault.
+ */
 export const readOutageMs = ({ readsAt, clientsStoppedAt, milestones }: Observation): number | undefined => {
   const { began = 0 } = milestones;
   const gaps = readsAt.map((from, index) => ({ from, to: readsAt[index + 1] ?? clientsStoppedAt }));
@@ -26,8 +29,9 @@ export const readOutageMs = ({ readsAt, clientsStoppedAt, milestones }: Observat
 };
 
 /**
- * When the client behind the proxy could write again. With stale reads, the promoted replica takes its writes until the
- * next health check, and the client then waits for the key. So a write counts only if the client went on writing.
+ * Returns the time when the client behind the proxy could write again. With stale reads, the promoted replica accepts
+ * its writes until the next health check, and the client then waits for the key. A write therefore only counts if
+ * further writes followed.
  */
 export const proxyClientBackAt = ({ byDefault, milestones, scene }: Observation): number | undefined => {
   const { promotionWritable = Number.POSITIVE_INFINITY } = milestones;
@@ -37,11 +41,11 @@ export const proxyClientBackAt = ({ byDefault, milestones, scene }: Observation)
 
 const allWrites = ({ clients }: Observation): Write[] => clients.flatMap(({ writes }) => writes);
 
-/** Acknowledged writes that the new primary does not have. */
+/** Lists the acknowledged writes that are missing from the new primary. */
 export const lostWrites = (observation: Observation): Write[] =>
   allWrites(observation).filter(({ key, value }) => observation.stored.get(key)?.value !== value);
 
-/** Writes that the old primary acknowledged after the new one took writes. */
+/** Lists the writes that the old primary acknowledged after the new primary became writable. */
 export const lateWrites = (observation: Observation): Write[] => {
   const { scene, milestones } = observation;
   const { promotionWritable } = milestones;
@@ -49,7 +53,7 @@ export const lateWrites = (observation: Observation): Write[] => {
   return allWrites(observation).filter(({ region, at }) => region === scene.home && at > promotionWritable);
 };
 
-/** Writes from before the blackout that survived. */
+/** Lists the writes from before the blackout that survived. */
 export const survivors = (observation: Observation): Write[] => {
   const { began } = observation.milestones;
   return allWrites(observation).filter(

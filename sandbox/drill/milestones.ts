@@ -5,30 +5,30 @@ import { isFollowPage } from './application/history.ts';
 import type { Scene } from './scene.ts';
 
 /**
- * When each step of a failover, or of a switchover, happened, in milliseconds since the epoch; undefined if it did not.
+ * The time of each failover or switchover step, in milliseconds since the epoch. Undefined if the step did not happen.
  */
 export interface Milestones {
-  /** The blackout, or the request of a switchover. */
+  /** The blackout or the switchover request. */
   readonly began: number | undefined;
   readonly alarm: number | undefined;
   readonly executionStarted: number | undefined;
   readonly promotionCalled: number | undefined;
   readonly promotionWritable: number | undefined;
-  /** When the new primary both takes writes and has the role. */
+  /** The new primary is writable and has the PRIMARY role. */
   readonly promotionVisible: number | undefined;
   readonly parameterPublished: number | undefined;
   readonly flagRaised: number | undefined;
-  /** The DNS servers lead the name of `dns.takeover` to the refuge. */
+  /** The `dns.takeover` name resolves to the takeover Region. */
   readonly flagSeen: number | undefined;
   readonly recordChanged: number | undefined;
   readonly recordInSync: number | undefined;
   readonly verified: number | undefined;
   readonly closed: number | undefined;
   readonly healed: number | undefined;
-  /** The old primary copies the new one. */
+  /** The old primary replicates from the new primary. */
   readonly demoted: number | undefined;
   readonly followed: number | undefined;
-  /** The page that says that the old primary follows the new one. */
+  /** A page reported that the old primary has rejoined as a secondary. */
   readonly toldFollowing: number | undefined;
 }
 
@@ -46,7 +46,7 @@ export const raisesFlag = ({ kind, name, detail }: Entry, { datastore }: Scene):
 export const seesFlag = ({ name, detail }: Entry, { datastore }: Scene): boolean =>
   name === 'route53:HealthChanged' && detail?.path === `/${datastore}` && detail.isHealthy === false;
 
-/** Finds each milestone as the first entry of its kind after the milestone before it. */
+/** Finds each milestone as the first matching entry after the preceding milestone. */
 export const milestonesOf = (entries: readonly Entry[], scene: Scene): Milestones => {
   const { datastore, home, standby, parameter, kind: drill } = scene;
   const isPlanned = drill !== 'loss';
@@ -98,7 +98,7 @@ export const milestonesOf = (entries: readonly Entry[], scene: Scene): Milestone
     recordChanged,
     recordInSync: first(recordChanged, effect('route53:InSync')),
     verified,
-    // Only the run that promoted verifies. Another run may close before it.
+    // Only the run that promoted verifies the cutover. Another run may close before it does.
     closed: first(verified, left('CloseIncident')),
     healed,
     demoted: first(isBack, effect('elasticache:demoted', home)),

@@ -8,7 +8,7 @@ import type { Scene } from './scene.ts';
 
 /** An acknowledged write, and the Region whose server acknowledged it. */
 export interface Write extends Acknowledged {
-  /** undefined if the address belongs to no member. */
+  /** Undefined if the address does not belong to a member. */
   readonly region: string | undefined;
 }
 
@@ -18,7 +18,7 @@ export interface ObservedClient {
   readonly errors: number;
 }
 
-/** A key on the new primary at the end. */
+/** A key on the new primary at the end of the drill. */
 export interface Stored {
   readonly value: string;
   /** Negative if the key never expires. */
@@ -27,41 +27,41 @@ export interface Stored {
   readonly at: number;
 }
 
-/** Everything that the checks judge. */
+/** The input to the checks. */
 export interface Observation {
   readonly scene: Scene;
   readonly entries: readonly Entry[];
   readonly milestones: Milestones;
   readonly clients: readonly ObservedClient[];
-  /** What was acknowledged to the client with default settings. */
+  /** The acknowledged writes of the client with default settings. */
   readonly byDefault: readonly Acknowledged[];
-  /** When that client's reads were answered. It reads only behind the proxy. */
+  /** The times of that client's successful reads. It only reads when it is behind the proxy. */
   readonly readsAt: readonly number[];
-  /** Only if the datastore has ECS services. */
+  /** Only present if the datastore has ECS services. */
   readonly application?: ObservedApplication | undefined;
-  /** The parameter of each member Region at the end. */
+  /** Each member Region's parameter at the end. */
   readonly published: Readonly<Record<string, PublishedEndpoint | undefined>>;
-  /** The answers of the DNS server at the end. */
+  /** The DNS server's responses at the end. */
   readonly record: { readonly target: string | undefined; readonly epoch: string | undefined };
   /** The clients' keys on the new primary. */
   readonly stored: ReadonlyMap<string, Stored>;
   /** `master_link_status` of the old primary at the end. */
   readonly oldPrimaryLink: string | undefined;
-  /** The broken promises of docs/safety.md. */
+  /** The violated guarantees from docs/safety.md. */
   readonly broken: readonly Violation[];
   readonly timeToLiveMs: number;
   /** When the clients stopped writing. */
   readonly clientsStoppedAt: number;
 }
 
-/** Something that must hold in a drill. */
+/** A condition that must be true in a drill. */
 export interface Check {
   readonly name: string;
-  /** What holds, for the summary. */
+  /** Describes the condition, for the summary. */
   readonly title: (observation: Observation) => string;
-  /** A sentence for each violation. Pure. */
+  /** Returns one message per violation. Pure. */
   readonly violations: (observation: Observation) => readonly string[];
 }
 
-/** The sentence, unless the condition holds. */
+/** Returns the message if the condition is false. */
 export const unless = (holds: boolean, sentence: string): readonly string[] => (holds ? [] : [sentence]);

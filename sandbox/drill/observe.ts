@@ -21,7 +21,7 @@ interface Observed {
   readonly application?: DrilledApplication | undefined;
 }
 
-/** Reads everything that the checks judge, after the clients have stopped. */
+/** Collects the input to the checks, after the clients have stopped. */
 export const observe = async (
   world: World,
   scene: Scene,
@@ -59,7 +59,9 @@ export const observe = async (
   };
 };
 
-/** `master_link_status` of the old primary: `up` only if that holds for the first node of every shard. */
+/**
+ * Returns the old primary's `master_link_status`, which is only `up` if it is `up` on the first node of every shard.
+ */
 export const oldPrimaryLink = async (world: World, scene: Scene): Promise<string | undefined> => {
   const planned = world.datastores.find(({ name }) => name === scene.datastore);
   const first = new RegExp(`^${planned?.primary.id}(-\\d{4})?-001(-${scene.home})?$`);
@@ -70,7 +72,7 @@ export const oldPrimaryLink = async (world: World, scene: Scene): Promise<string
   return links.reduce((all, link) => (all === 'up' ? link : all), links[0]);
 };
 
-/** The record in each member Region's parameter; undefined if there is no valid one. */
+/** Reads each member Region's parameter. The value is undefined if it is missing or invalid. */
 export const publishedIn = (
   { ssm }: { readonly ssm: Pick<World['ssm'], 'value'> },
   { members, parameter }: Pick<Scene, 'members' | 'parameter'>,
@@ -87,11 +89,11 @@ const parse = (text = 'null'): PublishedEndpoint | undefined => {
 
 export const serversOf = ({ redis }: World, { datastore }: Scene): DatastoreServers => {
   const servers = redis.get(datastore);
-  if (!servers) throw new RangeError(`the sandbox runs no servers for ${datastore}`);
+  if (!servers) throw new RangeError(`the sandbox has no servers for ${datastore}`);
   return servers;
 };
 
-/** Finds the Region of a published host or address: the third number of its loopback address counts the Regions. */
+/** Finds the Region of a published host or address. The third octet of its loopback address is the Region's number. */
 const regionsByHost =
   ({ regions }: Pick<World, 'regions'>, servers: Pick<DatastoreServers, 'names'>) =>
   (host: string): string | undefined => {
@@ -102,7 +104,7 @@ const regionsByHost =
 const recordIn = async (world: World, { record, epochRecord }: Scene): Promise<Observation['record']> => {
   const resolver = new Resolver({ timeout: 1000, tries: 2 });
   resolver.setServers([`${world.dns.host}:${world.dnsPort}`]);
-  // A missing name is an answer too, and a check reports it.
+  // A missing name is a valid result, which a check reports.
   const [cname] = await resolver.resolveCname(record).catch(() => []);
   const [txt] = await resolver.resolveTxt(epochRecord).catch(() => []);
   return { target: cname, epoch: txt?.join('') };

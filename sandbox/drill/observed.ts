@@ -11,7 +11,7 @@ import type { Observation, Write } from './observation.ts';
 import type { DrillKind } from './scene.ts';
 import { delaysOf } from './settings.ts';
 
-/** What a report tells besides what AWS knows: the drill's own faults, clients and checks. Pure. */
+/** Builds the parts of a report that do not come from AWS: the drill's faults, clients and checks. Pure. */
 export const observedIn = (
   observation: Observation,
   { verdicts, arranged }: { readonly verdicts: readonly Verdict[]; readonly arranged: readonly string[] },
@@ -28,13 +28,13 @@ export const observedIn = (
   })),
   simulated: [
     ...delaysOf(observation).map(
-      ({ what, ms, usualMs }) => `${ms / 1000} s ${what}. The default of the sandbox is ${usualMs / 1000} s.`,
+      ({ what, ms, usualMs }) => `${ms / 1000} s ${what}. The sandbox default is ${usualMs / 1000} s.`,
     ),
     ...arranged,
   ],
 });
 
-/** The most characters of a detail: the text of an error may be a page long, with all its stack. */
+/** The maximum length of a detail. An error with its stack trace can be a page long. */
 const longestDetail = 300;
 
 const originOf = ({ scene, milestones, entries }: Observation): Observed['origin'] => {
@@ -48,7 +48,7 @@ const originOf = ({ scene, milestones, entries }: Observation): Observed['origin
 
 const origins: Readonly<Record<DrillKind, (home: string) => string>> = {
   loss: (home) => `the loss of ${home}`,
-  switchover: () => 'the request for the switchover',
+  switchover: () => 'the switchover request',
   'game-day': () => 'the start of the game day',
 };
 
@@ -59,16 +59,16 @@ const happeningsIn = (observation: Observation): readonly TimelineEvent[] => {
   return [
     ...(scene.kind === 'loss' ? lasting(began, healed, `${scene.home} is cut off`) : []),
     ...(scene.losesRoute53 ? lasting(began, healed, "Route 53's control plane is down") : []),
-    ...change(promotionWritable, `${scene.standby} takes writes`),
-    ...change(promotionVisible, `ElastiCache shows ${scene.standby} as the primary`),
-    ...change(flagSeen, `Route 53 sees the flag: ${scene.takeoverName} points to ${scene.standby}`),
+    ...change(promotionWritable, `${scene.standby} accepts writes`),
+    ...change(promotionVisible, `ElastiCache reports ${scene.standby} as the primary`),
+    ...change(flagSeen, `Route 53 detects the takeover flag: ${scene.takeoverName} points to ${scene.standby}`),
     ...change(recordInSync, `${scene.record} points to ${scene.standby}`),
-    ...change(demoted, `${scene.home} replicates the new primary`),
+    ...change(demoted, `${scene.home} replicates from the new primary`),
     ...entries
       .filter(({ kind, at }) => kind === 'page' && at >= origin)
       .map(({ at, region, detail }) => ({
         at: isoOf(at),
-        what: `${region} pages people`,
+        what: `${region} sends a page`,
         detail: String(detail?.subject),
         kind: 'people' as const,
       })),
@@ -100,14 +100,17 @@ const clientsIn = ({ scene, clients, stored, byDefault, clientsStoppedAt }: Obse
   },
 ];
 
-/** A client waits from the last write that one Region acknowledged to the first that another one did. */
+/**
+ * A client's wait lasts from the last write that one Region acknowledged to the first write that another Region
+ * acknowledged.
+ */
 const waitsIn = (writes: readonly Write[]): ObservedClient['waits'] =>
   writes.flatMap(({ at, region }, index) => {
     const before = writes[index - 1];
     return before && before.region !== region ? [{ from: before.at, to: at }] : [];
   });
 
-/** A client that never came back still waits. */
+/** A client that never recovered is still waiting. */
 const lastWaitIn = (writes: readonly Write[], stoppedAt: number): ObservedClient['waits'] => {
   const last = writes.at(-1);
   return last && writes.every(({ region }) => region === last.region) && stoppedAt - last.at > RECENT_MS
@@ -115,7 +118,7 @@ const lastWaitIn = (writes: readonly Write[], stoppedAt: number): ObservedClient
     : [];
 };
 
-/** How old the newest heartbeat was, at each check of `Probe` while its Region was a secondary. */
+/** Returns the age of the latest heartbeat at each `Probe` check while the standby was a secondary. */
 const heartbeatsIn = ({ entries, scene }: Observation): Observed['heartbeats'] =>
   entries.flatMap(({ name, region, detail }) => {
     const { item, role, lookedAt, lastDelayMs, shards } = Object(detail?.after);
@@ -125,7 +128,7 @@ const heartbeatsIn = ({ entries, scene }: Observation): Observed['heartbeats'] =
     return Number.isFinite(ageMs) ? [{ at: lookedAt, ageMs }] : [];
   });
 
-/** The newest change of the clients' record. */
+/** Returns the latest change to the clients' DNS record. */
 const recordIn = ({ entries, scene, milestones }: Observation): Publication | undefined => {
   const { promotionCalled = Number.POSITIVE_INFINITY } = milestones;
   const changes = entries.filter(

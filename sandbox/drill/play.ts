@@ -24,41 +24,43 @@ interface Stage {
   readonly isOver: () => boolean;
 }
 
-/** What the drill arranges differently from AWS, for its report. */
+/** Lists the ways in which the drill deviates from AWS, for its report. */
 export const arrangementsOf = (scene: Scene): readonly string[] => [
   ...arrangementsOfMove(scene),
   ...(scene.application ? [restartRanEarly] : []),
 ];
 
 const arrangementsOfMove = ({ home, losesRoute53, kind, outage }: Scene): readonly string[] => {
-  if (outage)
-    return ['The drill noted in the journal that a plain game day had passed. In AWS, you must hold one first.'];
+  if (outage) return ['The drill recorded a passed plain game day in the journal. In AWS, you must run one first.'];
   if (kind !== 'loss') return [];
   return [
     ...(home === route53Region && !losesRoute53
       ? ["Route 53's control plane stayed up, although AWS runs it in us-east-1. See docs/takeover.md."]
       : []),
-    `When ${home} was back, the drill started Reconcile at once. In AWS, Reconcile runs once a minute.`,
+    `The drill invoked Reconcile as soon as ${home} recovered. In AWS, Reconcile runs once a minute.`,
   ];
 };
 
 const SETTLE_MS = 3_000;
 const REFIRE_MS = 10_000;
 
-/** Plays a drill, from the first publication to the return of the old primary. Ends early when the time is over. */
+/** Runs a drill, from the first publication until the old primary has rejoined. Ends early on timeout. */
 export const play = async (stage: Stage): Promise<void> => {
   const { world, scene, show, isOver } = stage;
-  show.phase('Waiting until the endpoint is published, clients write, and the alarms are OK');
+  show.phase('Waiting until the endpoint is published, clients are writing, and the alarms are OK');
   const isReady = await until(() => missing(stage).length === 0, { isOver });
   if (!isReady) return show.phase(`Timed out. Still missing: ${missing(stage).join(', ')}`);
 
   await acts[scene.kind](stage);
   await awaitRollouts(stage);
-  // An alarm that comes late starts a run at any time. That run finds nothing to do, but it takes some seconds.
+  // A late alarm can start a run at any time. That run has nothing to do, but takes a few seconds.
   await until(() => !hasOpenRun(world.history.entries), { isOver });
 };
 
-/** Waits until the application follows in these Regions, by default in all, and until people have been told. */
+/**
+ * Waits until the application has picked up the new endpoint in these Regions (all by default) and the pages have been
+ * sent.
+ */
 const awaitRollouts = async (
   { application, scene, show, isOver }: Stage,
   regions?: readonly string[],
@@ -66,7 +68,7 @@ const awaitRollouts = async (
   if (!application) return;
   show.phase('Waiting for the rollout');
   if (!(await application.untilTold({ from: scene.standby, regions, isOver })))
-    show.phase('Timed out. The rollout did not end');
+    show.phase('Timed out. The rollout did not finish');
 };
 
 const hasOpenRun = (entries: readonly Entry[]): boolean => {
@@ -76,7 +78,7 @@ const hasOpenRun = (entries: readonly Entry[]): boolean => {
   return [...newest.values()].includes('RUNNING');
 };
 
-/** A game day. The primary stays away for as short a time as the game day allows. */
+/** Runs a game day, failing back as soon as the game day allows. */
 const rehearse = async (stage: Stage): Promise<void> => {
   const { world, scene, show, isOver } = stage;
   show.phase(`Starting a game day${scene.outage ? ' with an outage' : ''}`);
@@ -84,12 +86,12 @@ const rehearse = async (stage: Stage): Promise<void> => {
   const input = { datastore: scene.datastore, soak: 0, requestedBy: 'drill', outage: scene.outage };
   await world.startExecution(scene.standby, input, names.gameDay);
   const isJudged = () => world.history.entries.some(isVerdict) && stage.clients.every(isHome);
-  if (!(await until(isJudged, { isOver }))) show.phase('Timed out. The game day did not end');
-  show.phase('Letting the clients write some more');
+  if (!(await until(isJudged, { isOver }))) show.phase('Timed out. The game day did not finish');
+  show.phase('Letting the clients write a little longer');
   await wait(SETTLE_MS);
 };
 
-/** A plain game day first would double the time of the drill. */
+/** Running a plain game day first would double the duration of the drill. */
 const notePassedGameDay = async ({ world, scene: { standby: region, datastore } }: Stage): Promise<void> => {
   const { ref: TableName } = findDeployed(world.stacks, { type: 'AWS::DynamoDB::Table', region, name: 'Journal' });
   const text = { S: new Date().toISOString() };
@@ -103,14 +105,14 @@ export const isVerdict = ({ kind, detail }: Entry): boolean =>
 /** Whether the address that acknowledged the first write also acknowledged the last one. */
 const isHome = ({ acknowledged }: SessionClient): boolean => acknowledged.at(-1)?.host === acknowledged[0]?.host;
 
-/** A person moves the primary on purpose, and nothing is broken. */
+/** Runs a planned switchover while everything is healthy. */
 const switchOver = async (stage: Stage): Promise<void> => {
   const { world, scene, show, isOver } = stage;
   show.phase(`Moving the primary to ${scene.standby}`);
   await world.startExecution(scene.standby, { datastore: scene.datastore, mode: 'switchover', requestedBy: 'drill' });
   const isDone = async () => isFailedOver(stage) && (await isFollowing(stage));
-  if (!(await until(isDone, { isOver }))) show.phase('Timed out. The switchover did not end');
-  show.phase('Letting the clients write some more');
+  if (!(await until(isDone, { isOver }))) show.phase('Timed out. The switchover did not finish');
+  show.phase('Letting the clients write a little longer');
   await wait(SETTLE_MS);
 };
 
@@ -119,30 +121,30 @@ const failOver = async (stage: Stage): Promise<void> => {
   show.phase(`Cutting off ${scene.home}${scene.losesRoute53 ? " and Route 53's control plane" : ''}`);
   if (!scene.losesRoute53) world.network.setRoute53('up');
   world.blackout(scene.home);
-  if (!(await until(() => isFailedOver(stage), { isOver }))) show.phase('Timed out. The failover did not end');
+  if (!(await until(() => isFailedOver(stage), { isOver }))) show.phase('Timed out. The failover did not finish');
   await awaitRollouts(
     stage,
     scene.members.filter((region) => region !== scene.home),
   );
 
-  show.phase('Letting the clients write some more');
+  show.phase('Letting the clients write a little longer');
   await wait(SETTLE_MS);
   show.phase(`Bringing ${scene.home} back`);
   world.heal(scene.home);
   await world.fire('ReconcileEveryMinuteSchedule', scene.home);
   if (!(await until(() => isFollowing(stage), { isOver })))
-    show.phase(`Timed out. ${scene.home} does not follow the new primary`);
+    show.phase(`Timed out. ${scene.home} has not rejoined as a secondary`);
 
   show.phase('Waiting for Reconcile to finish');
   await world.fire('ReconcileEveryMinuteSchedule', scene.home);
-  // A pass changes nothing while a run is at work, and a late alarm may have started one.
+  // A pass changes nothing while a run is in progress, and a late alarm may have started a run.
   const isDone = (): boolean => isTold(stage) && isInSync(stage);
   while (!isDone() && !isOver()) {
     await world.fire('ReconcileEveryMinuteSchedule', scene.standby);
     const again = world.clock.now() + REFIRE_MS;
     await until(isDone, { isOver: () => isOver() || world.clock.now() > again });
   }
-  if (!isTold(stage)) show.phase(`Timed out. No page says that ${scene.home} follows the new primary`);
+  if (!isTold(stage)) show.phase(`Timed out. No page reported that ${scene.home} has rejoined`);
   if (!isInSync(stage)) show.phase(`Timed out. ${scene.record} does not point to the new primary`);
   await wait(SETTLE_MS);
 };
@@ -163,7 +165,7 @@ const isFailedOver = (stage: Stage): boolean => {
 const isInSync = ({ world, scene }: Stage): boolean =>
   milestonesOf(world.history.entries, scene).recordInSync !== undefined;
 
-/** Whether an address other than the first one acknowledges writes now. */
+/** Whether the client is writing to a different address than at the start. */
 const hasMoved = ({ acknowledged }: SessionClient): boolean => acknowledged.at(-1)?.host !== acknowledged[0]?.host;
 
 const isFollowing = async ({ world, scene }: Stage): Promise<boolean> => {
@@ -176,7 +178,7 @@ const isTold = ({ world, scene }: Stage): boolean =>
 
 const ENOUGH_WRITES = 50;
 
-/** What must happen before the blackout, and has not happened yet. */
+/** Lists the preconditions for the blackout that are not met yet. */
 const missing = ({ world, scene, clients, application }: Stage): readonly string[] => {
   const { standby, clientsAt, clientAlarm, datastore } = scene;
   const records = Object.entries(publishedIn(world, scene));
@@ -190,11 +192,11 @@ const missing = ({ world, scene, clients, application }: Stage): readonly string
     ...records.filter(([, record]) => !record).map(([region]) => `the parameter in ${region}`),
     ...clients
       .filter(({ acknowledged }) => acknowledged.length < ENOUGH_WRITES)
-      .map(({ name }) => `writes of the ${name} client`),
-    ...(application?.follows({ from: scene.home }) === false ? ['writes of the application'] : []),
+      .map(({ name }) => `writes from the ${name} client`),
+    ...(application?.follows({ from: scene.home }) === false ? ['writes from the application'] : []),
     ...wanted
       .filter(([region, name]) => alarmState(world.history.entries, { region, name }) !== 'OK')
-      .map(([, name]) => `the state OK of the alarm ${name}`),
+      .map(([, name]) => `an OK state for the ${name} alarm`),
     ...(knowsHeartbeat(world.history.entries, { region: standby, datastore })
       ? []
       : [`a heartbeat from the primary in ${standby}`]),

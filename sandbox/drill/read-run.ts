@@ -4,7 +4,7 @@ import type { Source } from '../../report/source.ts';
 import type { World } from '../world.ts';
 import type { Observation } from './observation.ts';
 
-/** Reads the drill's run through the SDK, as anybody reads a run in AWS. Undefined if no run was started. */
+/** Reads the drill's run through the SDK, the same way as a run in AWS. Undefined if no run was started. */
 export const readRun = async (world: World, { entries, scene }: Observation): Promise<Source | undefined> => {
   const last = scene.kind === 'game-day' ? 'JudgeGameDay' : 'VerifyCutover';
   const run = entries.find(({ kind, name }) => kind === 'state' && name === last)?.detail?.execution;

@@ -12,79 +12,82 @@ import { delaysOf } from './settings.ts';
 
 const Milliseconds = z.number();
 
-/** `drill-report.json`. Everything in it was measured in this run, except for what `simulated` lists. */
+/** The schema of `drill-report.json`. Every value was measured in this run, except for those listed in `simulated`. */
 export const DrillReport = z.strictObject({
-  /** Changes when a reader of the old format would misread the new one. */
+  /** Incremented when a reader of the old format would misinterpret the new one. */
   version: z.literal(1),
-  /** Whether every check passed, as in the exit status. */
+  /** Whether every check passed. Matches the exit status. */
   held: z.boolean(),
   startedAt: z.iso.datetime(),
   durationMs: Milliseconds,
-  /** The part of `durationMs` that passed before the sandbox was ready. */
+  /** The part of `durationMs` that was spent starting the sandbox. */
   setUpMs: Milliseconds,
   seed: z.number().int(),
   command: z.string(),
   versions: z.strictObject({ project: z.string(), node: z.string(), redis: z.string(), os: z.string() }),
   scene: z.strictObject({
     datastore: z.string(),
+    /** The Region of the original primary. */
     lost: z.string(),
+    /** The Region that the drill expects to be promoted. */
     tookOver: z.string(),
+    /** The Region that the clients run in. */
     clientsIn: z.string(),
-    /** The name that the client `record` resolves: that of `dns.takeover`, or else the DNS record. */
+    /** The name that the `record` client resolves: the `dns.takeover` name, or else the DNS record. */
     dnsName: z.string().optional(),
-    /** Whether Route 53's control plane was lost too. */
+    /** Whether Route 53's control plane was also down. */
     route53Lost: z.boolean().optional(),
     /** Present only in cluster mode. */
     clusterMode: z.literal(true).optional(),
     persistenceSeconds: z.number(),
   }),
-  /** Delays of the simulated AWS, and their defaults in the sandbox. They do not tell how long AWS takes. */
+  /** The simulated AWS delays. `usualMs` is the sandbox default. They do not reflect real AWS timings. */
   simulated: z.array(z.strictObject({ what: z.string(), ms: Milliseconds, usualMs: Milliseconds })),
-  /** What the drill arranged differently from AWS. */
+  /** The ways in which the drill deviated from AWS. */
   arranged: z.array(z.string()),
-  /** Oldest first. A milestone that did not happen is absent. In a switchover, the times count from its request. */
+  /** Oldest first. Milestones that did not happen are omitted. In a switchover, times are relative to the request. */
   timeline: z.array(z.strictObject({ milestone: z.string(), afterBlackoutMs: Milliseconds })),
   clients: z.array(
     z.strictObject({
       client: z.string(),
       acknowledged: z.number().int(),
       errors: z.number().int(),
-      /** From the last acknowledgement of the old primary to the first of the new one; null if there was none. */
+      /** Time from the old primary's last acknowledgement to the new primary's first. Null if there was none. */
       outageMs: Milliseconds.nullable(),
     }),
   ),
   writes: z.strictObject({
     acknowledged: z.number().int(),
-    /** Acknowledged, and missing on the new primary. */
+    /** The number of acknowledged writes that are missing from the new primary. */
     lost: z.number().int(),
-    /** The most that the workflow said may be lost before the blackout; null if it did not say. */
+    /** The upper bound on data loss that the workflow reported. Null if it did not report one. */
     lossBoundMs: Milliseconds.nullable(),
     acknowledgedByOldPrimaryAfterSwitch: z.number().int(),
     timesToLiveCompared: z.number().int(),
   }),
-  /** A client with the default settings of its library: see docs/clients.md. */
+  /** A client that uses its library's default settings. See docs/clients.md. */
   defaultClient: z.strictObject({ acknowledged: z.number().int(), lost: z.number().int() }),
   /** Present only with `--proxy`. */
   proxy: z
     .strictObject({
       staleReads: z.boolean(),
-      /** The longest time in which the client behind the proxy got no answer to a read; null if it never got one. */
+      /** The longest read outage seen by the client behind the proxy. Null if no read ever succeeded. */
       readOutageMs: Milliseconds.nullable(),
     })
     .optional(),
-  /** The unchanged application, if the datastore has ECS services. */
+  /** The unmodified application, if the datastore has ECS services. */
   application: ApplicationReport.optional(),
   checks: z.array(
     z.strictObject({ check: z.string(), title: z.string(), held: z.boolean(), violations: z.array(z.string()) }),
   ),
-  /** Of the drill and all its processes. Shared pages count for each. */
+  /** The peak memory of the drill and its child processes. Shared pages are counted once per process. */
   peakMemoryMb: z.number(),
-  /** What drill-report.html shows. Absent if no run was started. */
+  /** The data behind drill-report.html. Absent if no run was started. */
   incident: Report.optional(),
 });
 export type DrillReport = z.infer<typeof DrillReport>;
 
-/** What the observation does not contain. */
+/** Details of the run that are not part of the observation. */
 interface Circumstances extends ConfigFlags {
   readonly startedAt: number;
   readonly setUpMs: number;
@@ -98,7 +101,7 @@ interface Circumstances extends ConfigFlags {
   readonly exported?: string;
 }
 
-/** The report of a drill. Pure. */
+/** Builds the drill report. Pure. */
 export const reportOf = (
   observation: Observation,
   verdicts: readonly Verdict[],
@@ -174,6 +177,7 @@ const commandOf = (scene: Observation['scene'], flags: Circumstances): string =>
     .filter(Boolean)
     .join(' ');
 
+/** These labels are stored in drill-report.json, so they must not change. summary.ts maps them to display text. */
 const milestoneNames: Readonly<Record<keyof Observation['milestones'], string>> = {
   began: 'blackout',
   alarm: 'alarm fires',

@@ -45,17 +45,19 @@ interface Setting {
   >;
   readonly screen: Screen;
   readonly now: () => number;
-  /** Called as soon as the world exists, so that a signal can end it. */
+  /** Called as soon as the world exists, so that a signal can stop it. */
   readonly onWorld: (world: World) => void;
 }
 
-/** The result of a drill. There is no page if no run was started. */
+/** The result of a drill. There is no HTML report if no run was started. */
 interface Drilled {
   readonly report: DrillReport;
   readonly html: string | undefined;
 }
 
-/** Runs a whole drill. Its world has stopped when this resolves, unless `keep` is set, and always when it rejects. */
+/**
+ * Runs a complete drill. The world is stopped before this resolves, unless `keep` is set, and always before it rejects.
+ */
 export const runDrill = async (asked: Setting): Promise<Drilled> => {
   const setting = asked.flags.restart ? withApplication(asked) : asked;
   const { flags, screen, now, onWorld } = setting;
@@ -100,7 +102,7 @@ const withApplication = (setting: Setting): Setting => {
   return { ...setting, config: withService(config, sceneOf(config, flags.kind, flags.outage).datastore) };
 };
 
-/** Throws `SandboxError` if the configuration or this machine lacks something that the flags need. */
+/** Throws `SandboxError` if the flags require something that the configuration or this machine does not have. */
 const sceneFor = ({ config, flags }: Setting): Scene => {
   const scene = { ...sceneOf(config, flags.kind, flags.outage), ...(flags.route53Up && { losesRoute53: false }) };
   if (!flags.proxy) return scene;
@@ -110,7 +112,7 @@ const sceneFor = ({ config, flags }: Setting): Scene => {
   return { ...scene, proxy: true, ...(flags.staleReads && { staleReads: true }) };
 };
 
-/** Schedules and alarms run as in AWS. The delays of the simulated AWS are shorter. */
+/** Schedules and alarms run as they do in AWS, but the simulated delays are shorter. */
 const startDrillWorld = async ({ config, written, flags }: Setting): Promise<World> => {
   const { seed, ports, exported } = flags;
   return await startWorld({
@@ -133,7 +135,7 @@ const playAndObserve = async (
   const proxy = scene.proxy && (await startProxyIn(world, scene));
   const clients = startClients(world, { ...scene, proxyPort: proxy?.port }, seededRandom(flags.seed));
   const application = scene.application && new DrilledApplication(world, scene.datastore);
-  // On a slow machine, setting up can take as long as the failover itself. So the time limit counts from here.
+  // On a slow machine, setup can take as long as the failover itself, so the time limit starts here.
   const deadline =
     now() +
     timeLimitMs({ ...flags, restart: scene.application }, config.datastores[scene.datastore]?.policy.persistence);
@@ -156,7 +158,7 @@ const playAndObserve = async (
   }
 };
 
-/** Stops the world, and checks that every process of it has ended. */
+/** Stops the world and checks that all of its processes have exited. */
 const stopAll = async (world: World): Promise<Verdict> => {
   const pids = descendants().map(({ pid }) => pid);
   await world.stop();
@@ -166,7 +168,7 @@ const stopAll = async (world: World): Promise<Verdict> => {
   const violations = left.map((pid) => `process ${pid} is still running`);
   return {
     check: 'nothing-left',
-    title: `all ${pids.length} processes of the sandbox have ended`,
+    title: `all ${pids.length} sandbox processes have exited`,
     held: left.length === 0,
     violations,
   };

@@ -6,44 +6,47 @@ import { route53Region } from '../../functions/contract/takeover.ts';
 import { type PlannedDatastore, plannedDatastores } from '../world/datastores.ts';
 import { SandboxError } from '../world.ts';
 
-/** A Region is lost, or the primary is moved on purpose: once, or away and home again. */
+/** The drill scenario: a Region outage, a planned switchover, or a game day that switches over and back. */
 export type DrillKind = 'loss' | 'switchover' | 'game-day';
 
-/** The datastore of a drill, and the Regions with their parts in it. */
+/** The setup of a drill: its datastore and the role of each Region. */
 export interface Scene {
   readonly datastore: string;
   readonly globalReplicationGroupId: string;
-  /** The Region of the primary, which is lost or moved away from. */
+  /** The Region of the initial primary. */
   readonly home: string;
   /** The Region that should take over. */
   readonly standby: string;
-  /** The same Region, under the name that `bench/` uses. */
+  /** An alias of `standby` for `bench/`. */
   readonly heir: string;
   readonly members: readonly string[];
-  /** The Region of the clients and of their alarm. */
+  /** The Region of the clients and their alarm. */
   readonly clientsAt: string;
   readonly clientAlarm: string;
   readonly parameter: string;
   readonly record: string;
   readonly epochRecord: string;
-  /** The name of `dns.takeover`, which the client of DNS uses in place of the record. */
+  /** The `dns.takeover` name, which the DNS client uses instead of the DNS record. */
   readonly takeoverName?: string;
-  /** Whether Route 53's control plane is lost with `home`. That is played only if the name can follow without it. */
+  /** Whether Route 53's control plane goes down with `home`. This is only simulated if DNS can fail over without it. */
   readonly losesRoute53?: boolean;
   readonly persistenceSeconds: number;
   readonly kind: DrillKind;
-  /** The game day has an outage. */
+  /** The game day includes a staged outage. */
   readonly outage?: true;
-  /** The client with default settings goes through the proxy. */
+  /** The client with default settings connects through the proxy. */
   readonly proxy?: true;
-  /** The proxy has `PROXY_STALE_READS`. */
+  /** The proxy runs with `PROXY_STALE_READS`. */
   readonly staleReads?: true;
   readonly clusterMode?: true;
-  /** An unchanged application runs as the datastore's ECS services. */
+  /** An unmodified application runs as the datastore's ECS services. */
   readonly application?: true;
 }
 
-/** Takes the first datastore that suits the drill. Throws `SandboxError` with what the first one lacks if none does. */
+/**
+ * Selects the first datastore that is suitable for the drill. If none is, throws a `SandboxError` that lists what the
+ * first datastore is missing.
+ */
 export const sceneOf = (config: Config, kind: DrillKind = 'loss', outage?: true): Scene => {
   const found = plannedDatastores(config).map((planned) => sceneOrLack(config, { planned, kind, outage }));
   const scene = found.find((each) => typeof each !== 'string');
@@ -51,7 +54,7 @@ export const sceneOf = (config: Config, kind: DrillKind = 'loss', outage?: true)
   throw new SandboxError(
     found.length === 0
       ? 'the configuration has no datastore. To drill its backups, add --restore'
-      : `${found[0]}. To play the configuration as it is, use ${sandboxProgram} up`,
+      : `${found[0]}. To simulate the configuration as it is, use ${sandboxProgram} up`,
   );
 };
 

@@ -5,8 +5,8 @@ import { usualRoute53Delays } from '../world/options.ts';
 import type { WorldDelays } from '../world.ts';
 
 /**
- * Delays of the simulated AWS, in milliseconds. They are short, so that a drill takes less than two minutes. Every
- * report lists them.
+ * The simulated AWS delays, in milliseconds. They are short so that a drill takes less than two minutes. Every report
+ * lists them.
  */
 export const drillDelays = {
   elasticache: {
@@ -29,53 +29,53 @@ interface Delay {
   readonly usualMs: number;
 }
 
-/** The same delays for reports, with the defaults of the sandbox. */
+/** The same delays with descriptions and sandbox defaults, for reports. */
 const simulatedDelays: readonly Delay[] = [
   {
-    what: 'from the promotion call until the new primary takes writes',
+    what: 'from the promotion call until the new primary accepts writes',
     ms: elasticache.promotionWritable,
     usualMs: usualDelays.promotionWritable,
   },
   {
-    what: 'from the promotion call until ElastiCache shows the new roles',
+    what: 'from the promotion call until ElastiCache reports the new roles',
     ms: elasticache.promotionVisible,
     usualMs: usualDelays.promotionVisible,
   },
   {
-    what: 'from the new roles until the Global Datastore is available again',
+    what: 'from the role change until the Global Datastore is available again',
     ms: elasticache.promotionSettled,
     usualMs: usualDelays.promotionSettled,
   },
   {
-    what: 'from the return of the old primary until it replicates the new one',
+    what: "from the old primary's recovery until it replicates from the new primary",
     ms: elasticache.resync,
     usualMs: usualDelays.resync,
   },
   {
-    what: 'from a change of the Global Datastore until another Region sees it',
+    what: 'for a Global Datastore change to become visible in another Region',
     ms: elasticache.viewConvergence,
     usualMs: usualDelays.viewConvergence,
   },
   {
-    what: 'from a new metric value until alarms see it',
+    what: 'for a new metric value to become visible to alarms',
     ms: cloudwatch.visibilityMs,
     usualMs: cloudwatchDelays.visibilityMs,
   },
   {
-    what: 'from a change of the DNS record until resolvers see it',
+    what: 'for a DNS record change to reach resolvers',
     ms: route53.insync,
     usualMs: usualRoute53Delays.insync,
   },
   {
-    what: 'from raising the flag until resolvers follow it',
+    what: 'from raising the takeover flag until DNS fails over',
     ms: route53.healthCheck,
     usualMs: usualRoute53Delays.healthCheck,
   },
 ];
 
-/** Those of ECS, for a drill with an application. A rollout in AWS takes minutes. */
+/** The ECS delays, for a drill with an application. A rollout in AWS takes minutes. */
 export const rolloutDelays: readonly Delay[] = [
-  { what: 'from the call of ECS until the new task runs', ms: ecs.provision, usualMs: usualEcsDelays.provision },
+  { what: 'from the ECS call until the new task is running', ms: ecs.provision, usualMs: usualEcsDelays.provision },
   {
     what: 'from then until ECS has stopped the old task',
     ms: ecs.healthCheck + ecs.drain,
@@ -83,21 +83,21 @@ export const rolloutDelays: readonly Delay[] = [
   },
 ];
 
-/** The delays that matter in a drill with or without an application. */
+/** Returns the delays that apply to a drill, depending on whether it has an application. */
 export const delaysOf = ({ application }: { readonly application?: unknown }): readonly Delay[] => [
   ...simulatedDelays,
   ...(application ? rolloutDelays : []),
 ];
 
-/** What each client does. */
+/** The settings of each drill client. */
 export const clientSettings = {
   writesPerSecond: 30,
-  /** No key may expire before the end of the drill. */
+  /** Keys must not expire before the drill ends. */
   timeToLiveMs: 600_000,
-  /** Time limit for connecting, and for each command. */
+  /** The timeout for connecting and for each command. */
   deadlineMs: 1_000,
-  /** Pause between two reads of the parameter. */
+  /** The interval between parameter reads. */
   pollMs: 1_000,
-  /** Pause between two counts of errors in CloudWatch. */
+  /** The interval between error counts sent to CloudWatch. */
   metricMs: 2_000,
 } as const;

@@ -7,13 +7,13 @@ import { milestonesOf } from './milestones.ts';
 import type { Scene } from './scene.ts';
 import { narrator } from './timeline.ts';
 
-/** Where a drill prints its progress. */
+/** The output for a drill's progress. */
 export interface Screen {
-  /** A line that stays. */
+  /** Prints a permanent line. */
   readonly line: (line: Line) => void;
-  /** Replaces the block below the lines. Only terminals show it. */
+  /** Replaces the status block below the lines. It is only shown on a terminal. */
   readonly status: (lines: readonly string[]) => void;
-  /** Removes the block. */
+  /** Removes the status block. */
   readonly close: () => void;
 }
 
@@ -47,8 +47,7 @@ const terminalScreen = (out: NodeJS.WriteStream): Screen => {
 };
 
 /**
- * Prints what happens in a world. Times count from the start, and later from the blackout or the request of a
- * switchover.
+ * Prints the events in a world. Times are relative to the start, and later to the blackout or the switchover request.
  */
 export class Show {
   readonly #screen: Screen;
@@ -57,7 +56,7 @@ export class Show {
   readonly #now: () => number;
   #beganAt: number | undefined;
   #phase = '';
-  #stops: (() => void)[] = [];
+  #cleanups: (() => void)[] = [];
 
   constructor({ screen, scene, now }: { screen: Screen; scene: Scene; now: () => number }) {
     this.#screen = screen;
@@ -66,7 +65,7 @@ export class Show {
     this.#startedAt = now();
   }
 
-  /** Names the current phase. */
+  /** Sets and prints the current phase. */
   phase(name: string): void {
     this.#phase = name;
     this.#line(`— ${name}`);
@@ -80,13 +79,13 @@ export class Show {
       if (line !== undefined) this.#line(line);
     });
     const timer = setInterval(() => this.#screen.status(this.#status(world, clients)), 250);
-    this.#stops = [unfollow, () => clearInterval(timer)];
+    this.#cleanups = [unfollow, () => clearInterval(timer)];
   }
 
   /** Stops following the world. */
   close(): void {
-    for (const stop of this.#stops) stop();
-    this.#stops = [];
+    for (const stop of this.#cleanups) stop();
+    this.#cleanups = [];
     this.#screen.status([]);
   }
 
@@ -102,7 +101,7 @@ export class Show {
   #status(world: World, clients: readonly SessionClient[]): readonly string[] {
     const group = world.elasticache.truth(this.#scene.globalReplicationGroupId);
     const members = this.#scene.members.map((region) => {
-      const role = group?.members.find((member) => member.region === region)?.role ?? 'no member';
+      const role = group?.members.find((member) => member.region === region)?.role ?? 'not a member';
       return `  ${region.padEnd(12)} ${world.network.isDark(region) ? 'cut off' : 'up     '}  ${role}`;
     });
     const writers = clients.map(({ name, acknowledged, errors, last }) => {

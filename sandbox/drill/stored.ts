@@ -3,7 +3,7 @@ import type { Stored } from './observation.ts';
 
 const BATCH = 500;
 
-/** Reads those of the keys that a cache has. */
+/** Reads the given keys from a cache, skipping any that do not exist. */
 export const storedIn = async (
   cache: Client,
   { keys, now }: { readonly keys: readonly string[]; readonly now: () => number },

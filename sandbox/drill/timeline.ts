@@ -2,7 +2,10 @@ import type { Entry } from '../history.ts';
 import { raisesFlag, seesFlag } from './milestones.ts';
 import type { Scene } from './scene.ts';
 
-/** Gives the line of each entry as it comes. A step that a run repeats, such as `CheckPromotion`, gets one line. */
+/**
+ * Creates a function that formats each entry as it arrives. A step that a run repeats, such as `CheckPromotion`, is
+ * only printed once.
+ */
 export const narrator = (scene: Scene): ((entry: Entry) => string | undefined) => {
   const told = new Set<string>();
   return (entry) => {
@@ -15,11 +18,12 @@ export const narrator = (scene: Scene): ((entry: Entry) => string | undefined) =
   };
 };
 
-/** The line that a drill prints for an entry; undefined for most entries. Pure. */
+/** Returns the line that a drill prints for an entry. Undefined for most entries. Pure. */
 export const lineOf = (entry: Entry, scene: Scene): string | undefined => {
   const { kind, region = '', name, detail = {} } = entry;
-  if (raisesFlag(entry, scene)) return `${region}  the run raises the flag of ${scene.takeoverName}`;
-  if (seesFlag(entry, scene)) return `Route 53 sees the flag: ${scene.takeoverName} points to ${scene.standby}`;
+  if (raisesFlag(entry, scene)) return `${region}  the run raises the takeover flag for ${scene.takeoverName}`;
+  if (seesFlag(entry, scene))
+    return `Route 53 detects the takeover flag: ${scene.takeoverName} points to ${scene.standby}`;
   switch (kind) {
     case 'fault':
       return faultLine(entry);
@@ -45,7 +49,7 @@ export const lineOf = (entry: Entry, scene: Scene): string | undefined => {
   }
 };
 
-/** Other faults, such as that of Route 53, are part of these two. */
+/** Other faults, such as a Route 53 outage, are implied by these two. */
 const faultLine = ({ name, detail }: Entry): string | undefined => {
   if (name === 'blackout') return `${detail?.region}  is CUT OFF`;
   return name === 'heal' ? `${detail?.region}  is BACK` : undefined;
@@ -56,25 +60,25 @@ const effectLine = ({ region, name, detail = {} }: Entry, scene: Scene): string 
     case 'elasticache:promotion-accepted':
       return `${region}  ElastiCache accepts the promotion of ${detail.target}`;
     case 'elasticache:writable':
-      return `${region}  ${detail.cluster} takes writes`;
+      return `${region}  ${detail.cluster} accepts writes`;
     case 'elasticache:promoted':
-      return `${region}  ElastiCache shows ${detail.primary} as PRIMARY`;
+      return `${region}  ElastiCache reports ${detail.primary} as PRIMARY`;
     case 'elasticache:demoted':
-      return `${region}  ${detail.cluster} replicates ${detail.primary} now`;
+      return `${region}  ${detail.cluster} replicates from ${detail.primary}`;
     case 'ssm:PutParameter':
       return detail.parameter === scene.parameter
         ? `${region}  the parameter points to ${recordLine(detail.value)}`
         : undefined;
     case 'route53:ChangeResourceRecordSets':
-      return `Route 53 accepts the change of ${scene.record}`;
+      return `Route 53 accepts the change to ${scene.record}`;
     case 'route53:InSync':
-      return `All DNS servers have the change of ${scene.record}`;
+      return `The change to ${scene.record} has reached all DNS servers`;
     default:
       return ecsLine({ region, name, detail });
   }
 };
 
-/** The line for a step of a rollout; undefined for another entry. Pure. */
+/** Returns the line for a rollout step, or undefined for any other entry. Pure. */
 export const ecsLine = ({
   region,
   name,
@@ -82,10 +86,10 @@ export const ecsLine = ({
 }: Pick<Entry, 'name'> & { region?: string | undefined; detail?: Entry['detail'] }): string | undefined => {
   const service = `${detail.cluster}/${detail.service}`;
   const { REDIS_HOST: host } = Object(detail.environment);
-  if (name === 'ecs:UpdateService') return `${region}  ECS is asked to restart ${service}`;
-  if (name === 'ecs:TaskStarted' && host) return `${region}  a task of ${service} starts with ${host}`;
+  if (name === 'ecs:UpdateService') return `${region}  ECS receives a request to restart ${service}`;
+  if (name === 'ecs:TaskStarted' && host) return `${region}  a ${service} task starts with ${host}`;
   return name === 'ecs:TaskStopped' && detail.reason === 'replaced'
-    ? `${region}  an old task of ${service} stops`
+    ? `${region}  an old ${service} task stops`
     : undefined;
 };
 

@@ -1,7 +1,7 @@
 import { SandboxError } from '../world/options.ts';
 
-/** The error for a command of the drill itself that Redis did not answer. It is printed as one line. */
+/** The error for one of the drill's own Redis commands that got no response. It is printed as one line. */
 export const unanswered = (cause: unknown): SandboxError =>
-  new SandboxError(`a Redis server of the sandbox failed (${cause}): if this machine is busy, try again later`, {
+  new SandboxError(`a sandbox Redis server failed (${cause}): if this machine is busy, try again later`, {
     cause,
   });

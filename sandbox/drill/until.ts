@@ -1,8 +1,8 @@
 import { setTimeout as wait } from 'node:timers/promises';
 
 /**
- * Repeats a check until it holds or time is over, and returns whether it holds. Real servers need the machine's own
- * clock.
+ * Polls a condition until it is true or time runs out, and returns the result. Uses the system clock, which real
+ * servers require.
  */
 export const until = async (
   holds: () => boolean | Promise<boolean>,

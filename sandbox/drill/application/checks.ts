@@ -5,27 +5,35 @@ import { unless } from '../observation.ts';
 import { hostChangesIn, isFollowPage, restartsIn } from './history.ts';
 import type { ObservedApplication } from './observed.ts';
 
-/** Judges the unchanged application. It may lose no write that was acknowledged before `keptUntil`. Pure. */
+/** Evaluates the unmodified application. It must not lose any write that was acknowledged before `keptUntil`. Pure. */
 export const judgeApplication = (observed: ObservedApplication, keptUntil: number): readonly Verdict[] => {
   const where = Object.keys(observed.services).join(' and ');
   const writes = observed.tasks.flatMap((task) => task.writes);
   const lost = writes.filter(({ isStored }) => !isStored);
   const early = lost.filter(({ at }) => at < keptUntil);
   return [
-    verdict('restarted-once', `ECS was called once for each change of host in ${where}`, restartedOnce(observed)),
-    verdict('old-tasks-stayed', 'no task of the application followed by itself', oldTasksStayed(observed)),
-    verdict('application-came-back', `the application in ${where} wrote again after its restart`, cameBack(observed)),
+    verdict('restarted-once', `ECS was called once for each host change in ${where}`, restartedOnce(observed)),
+    verdict(
+      'old-tasks-stayed',
+      'no application task picked up the new endpoint without a restart',
+      oldTasksStayed(observed),
+    ),
+    verdict(
+      'application-came-back',
+      `the application in ${where} resumed writing after its restart`,
+      cameBack(observed),
+    ),
     verdict(
       'application-loss-within-bound',
-      `the application lost ${numberOf(lost.length)} of ${counted(writes.length, 'acknowledged write')}, and none that had to be kept`,
+      `the application lost ${numberOf(lost.length)} of ${counted(writes.length, 'acknowledged write')}, all within the allowed loss window`,
       unless(
         early.length === 0,
-        `${counted(early.length, 'lost write')} had to be kept. The first is ${early[0]?.key}`,
+        `${counted(early.length, 'lost write')} fell outside the allowed loss window. The first is ${early[0]?.key}`,
       ),
     ),
     verdict(
       'rollout-was-paged',
-      `a page said that the service follows in ${where}, once its old task had stopped`,
+      `a page reported the completed rollout in ${where} after the old task had stopped`,
       paged(observed),
     ),
   ];
@@ -44,10 +52,10 @@ const restartedOnce = ({ cache, services, entries, troubles }: ObservedApplicati
     const restarts = restartsIn(entries, { region, service });
     const isEarly = restarts.some(({ at }, index) => at < (changes[index]?.at ?? 0));
     return [
-      ...unless(changes.length > 0, `${region} published no other host`),
+      ...unless(changes.length > 0, `${region} did not publish a new host`),
       ...unless(
         restarts.length === changes.length,
-        `${region} changed its host ${counted(changes.length, 'time')}, and called ECS ${counted(restarts.length, 'time')}`,
+        `${region} changed its host ${counted(changes.length, 'time')} but called ECS ${counted(restarts.length, 'time')}`,
       ),
       ...unless(!isEarly, `${region} called ECS before its host changed`),
     ];
@@ -55,7 +63,7 @@ const restartedOnce = ({ cache, services, entries, troubles }: ObservedApplicati
   ...troubles,
 ];
 
-/** If a first task could reach the new cluster, the drill would prove nothing about the restart. */
+/** If an original task could reach the new cluster, the drill would prove nothing about the restart. */
 const oldTasksStayed = ({ tasks, leftAt = Number.POSITIVE_INFINITY }: ObservedApplication): readonly string[] =>
   [...Map.groupBy(tasks, ({ region }) => region)].flatMap(([region, [first]]) => {
     const writes = first?.writes ?? [];
@@ -64,7 +72,7 @@ const oldTasksStayed = ({ tasks, leftAt = Number.POSITIVE_INFINITY }: ObservedAp
       ...unless(writes.length > 0, `the first task in ${region} never wrote`),
       ...unless(
         arrived.length === 0,
-        `${counted(arrived.length, 'write')} of the first task in ${region} reached the new cluster`,
+        `${counted(arrived.length, 'write')} from the first task in ${region} reached the new cluster`,
       ),
     ];
   });
@@ -73,12 +81,15 @@ const cameBack = ({ services, tasks, host, stoppedAt }: ObservedApplication): re
   Object.keys(services).flatMap((region) => {
     const newest = tasks.findLast((task) => task.region === region);
     if (!newest || newest.host !== host)
-      return [`the newest task in ${region} has ${newest?.host ?? 'no host'}, not ${host}`];
+      return [`the latest task in ${region} has ${newest?.host ?? 'no host'}, not ${host}`];
     const silentMs = stoppedAt - (newest.writes.at(-1)?.at ?? 0);
     const lost = newest.writes.filter(({ isStored }) => !isStored);
     return [
-      ...unless(silentMs <= RECENT_MS, `the newest task in ${region} did not write at the end`),
-      ...unless(lost.length === 0, `${host} lacks ${counted(lost.length, 'write')} of the newest task in ${region}`),
+      ...unless(silentMs <= RECENT_MS, `the latest task in ${region} was not writing at the end`),
+      ...unless(
+        lost.length === 0,
+        `${host} is missing ${counted(lost.length, 'write')} from the latest task in ${region}`,
+      ),
     ];
   });
 
@@ -91,5 +102,5 @@ const paged = ({ services, entries }: ObservedApplication): readonly string[] =>
         detail?.reason === 'replaced' &&
         `${detail.cluster}/${detail.service}` === service,
     );
-    return unless(replaced >= 0 && own.findLastIndex(isFollowPage) > replaced, `${region} sent no such page`);
+    return unless(replaced >= 0 && own.findLastIndex(isFollowPage) > replaced, `${region} did not send that page`);
   });

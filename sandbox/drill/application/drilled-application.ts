@@ -11,14 +11,14 @@ import type { ObservedApplication, Sent } from './observed.ts';
 
 const program = fileURLToPath(new URL('./program.ts', import.meta.url));
 
-/** What `untilTold` arranges differently from AWS, for a report. */
+/** Describes, for the report, how `waitForRolloutPages` deviates from AWS. */
 export const restartRanEarly =
-  'When a rollout had ended, the drill started Restart at once. In AWS, Restart looks once a minute.';
+  'The drill invoked Restart as soon as a rollout finished. In AWS, Restart checks once a minute.';
 
-/** So many writes show that a task works. */
+/** The number of writes that shows that a task is working. */
 const ENOUGH_WRITES = 10;
 
-/** The program of the drill as the ECS services of a datastore or cache, and what its tasks have reported. */
+/** Runs the drill's test program as the ECS services of a datastore or cache, and collects what its tasks report. */
 export class DrilledApplication {
   /** The Regions that have a service. */
   readonly regions: readonly string[];
@@ -27,7 +27,7 @@ export class DrilledApplication {
   readonly #services: Readonly<Record<string, string>>;
   readonly #application: Application;
   readonly #writes = new Map<Task, Sent[]>();
-  readonly #troubles: string[] = [];
+  readonly #problems: string[] = [];
   #stoppedAt: number | undefined;
 
   constructor(world: World, cache: string) {
@@ -43,13 +43,16 @@ export class DrilledApplication {
       command: `REDIS_TLS=${settings?.access.tls} REDIS_CLUSTER=${hasClusterMode(settings)} exec ${words}`,
       onStart: (task) => this.#writes.set(task, []),
       onLine: (task, line) => this.#read(task, line),
-      onEnd: ({ region }, how) => how && this.#troubles.push(`a task in ${region} ended by itself, with ${how}`),
+      onEnd: ({ region }, how) => how && this.#problems.push(`a task in ${region} exited unexpectedly with ${how}`),
     });
   }
 
-  /** Whether the rollout has ended in each of these Regions, and the task there writes to the host that `from` publishes. */
+  /**
+   * Whether the rollout has completed in each of these Regions, and each task is writing to the host that `from`
+   * publishes.
+   */
   follows({ from, regions = this.regions }: Following): boolean {
-    const host = this.#hostIn(from);
+    const host = this.#getPublishedHost(from);
     const writes = (region: string): boolean => {
       const task = this.#application.tasks.findLast((each) => each.region === region);
       return task !== undefined && task.host === host && (this.#writes.get(task)?.length ?? 0) >= ENOUGH_WRITES;
@@ -59,10 +62,13 @@ export class DrilledApplication {
     );
   }
 
-  /** Waits until the application follows, and each Region has paged that. Returns false if the time is over first. */
+  /**
+   * Waits until the application has picked up the new endpoint and each Region has sent a page about it. Returns false
+   * on timeout.
+   */
   async untilTold({ from, regions = this.regions, isOver }: Following & { isOver: () => boolean }): Promise<boolean> {
     const isTold = async (): Promise<boolean> => {
-      const untold = this.regions.filter((region) => regions.includes(region) && !this.#isTold(region));
+      const untold = this.regions.filter((region) => regions.includes(region) && !this.#hasPaged(region));
       await Promise.all(untold.map((region) => this.#world.invoke(region, 'Restart', {})));
       return untold.length === 0;
     };
@@ -72,7 +78,7 @@ export class DrilledApplication {
     );
   }
 
-  /** Can be called again. */
+  /** Idempotent. */
   async stop(): Promise<void> {
     this.#stoppedAt ??= this.#world.clock.now();
     await this.#application.stop();
@@ -83,31 +89,31 @@ export class DrilledApplication {
     return [...this.#writes.values()].flatMap((writes) => writes.map(({ key }) => key));
   }
 
-  /** What the checks judge. Call it after `stop`. */
+  /** Returns the input for the checks. Call this after `stop`. */
   observed({ from, regions = this.regions, leftAt, stored }: Ending): ObservedApplication {
     return {
       cache: this.#cache,
       services: Object.fromEntries(Object.entries(this.#services).filter(([region]) => regions.includes(region))),
-      host: this.#hostIn(from),
+      host: this.#getPublishedHost(from),
       tasks: [...this.#writes].map(([{ region, host }, writes]) => ({
         region,
         host,
         writes: writes.map((write) => ({ ...write, isStored: stored.has(write.key) })),
       })),
-      troubles: this.#troubles,
+      troubles: this.#problems,
       entries: [...this.#world.history.entries],
       leftAt,
       stoppedAt: this.#stoppedAt ?? this.#world.clock.now(),
     };
   }
 
-  #isTold(region: string): boolean {
+  #hasPaged(region: string): boolean {
     const { entries } = this.#world.history;
     const changedAt = hostChangesIn(entries, { cache: this.#cache, region }).at(-1)?.at ?? 0;
     return entries.some((entry) => entry.region === region && entry.at > changedAt && isFollowPage(entry));
   }
 
-  #hostIn(region: string): string | undefined {
+  #getPublishedHost(region: string): string | undefined {
     return publishedHostIn(this.#world, { cache: this.#cache, region });
   }
 
@@ -118,13 +124,13 @@ export class DrilledApplication {
 }
 
 interface Following {
-  /** The Region of the cluster that takes writes. */
+  /** The Region of the cluster that accepts writes. */
   readonly from: string;
-  /** The Regions whose services must follow. @default all */
+  /** The Regions whose services must pick up the new endpoint. @default all */
   readonly regions?: readonly string[] | undefined;
 }
 
 interface Ending extends Following, Pick<ObservedApplication, 'leftAt'> {
-  /** The keys that this cluster has. */
+  /** The keys that exist in that cluster. */
   readonly stored: Pick<ReadonlySet<string>, 'has'>;
 }

@@ -4,7 +4,7 @@ import { PublishedEndpoint } from '../../../functions/contract/published-endpoin
 import type { Entry } from '../../history.ts';
 import type { World } from '../../world.ts';
 
-/** What a world tells of hosts and restarts. */
+/** Reads host changes and restarts from a world. */
 
 interface Where {
   readonly cache: string;
@@ -14,7 +14,7 @@ interface Where {
 export const publishedHostIn = ({ ssm }: Pick<World, 'ssm'>, { cache, region }: Where): string | undefined =>
   hostOf(ssm.value(region, names.endpointParameter(cache)));
 
-/** The publications that replaced one host by another. The first publication is no change. */
+/** Lists the publications that changed the host. The first publication does not count. */
 export const hostChangesIn = (entries: readonly Entry[], { cache, region }: Where): readonly Entry[] =>
   entries.filter(({ name, detail, ...entry }) => {
     if (name !== 'ssm:PutParameter' || entry.region !== region) return false;
@@ -22,7 +22,7 @@ export const hostChangesIn = (entries: readonly Entry[], { cache, region }: Wher
     return Boolean(before) && before !== hostOf(detail?.value);
   });
 
-/** The deployments that were forced for a service, such as `production/web`. */
+/** Lists the forced deployments of a service, such as `production/web`. */
 export const restartsIn = (entries: readonly Entry[], where: { service: string; region: string }): readonly Entry[] =>
   entries.filter(
     ({ kind, name, region, detail }) =>

@@ -14,44 +14,47 @@ export interface ObservedTask {
   readonly region: string;
   /** The published host that the task started with. */
   readonly host: string;
-  /** `isStored`: the cluster that takes writes at the end has the key. */
+  /** `isStored` is true if the key exists in the final primary cluster. */
   readonly writes: readonly (Sent & { readonly isStored: boolean })[];
 }
 
-/** The unchanged application at the end of a drill. */
+/** The state of the unmodified application at the end of a drill. */
 export interface ObservedApplication {
   readonly cache: string;
-  /** The name of the service, by each Region in which it must follow. */
+  /** The service name in each Region where the application must pick up the new endpoint. */
   readonly services: Readonly<Record<string, string>>;
-  /** The host of the cluster that takes writes at the end. */
+  /** The host of the final primary cluster. */
   readonly host: string | undefined;
-  /** Of all Regions, oldest first. */
+  /** The tasks in all Regions, oldest first. */
   readonly tasks: readonly ObservedTask[];
-  /** A sentence for each task that ended by itself. */
+  /** One message for each task that exited unexpectedly. */
   readonly troubles: readonly string[];
   readonly entries: readonly Entry[];
-  /** From this time on, nothing that the first cluster takes can reach the next one. */
+  /** After this time, writes to the original cluster can no longer reach the new cluster. */
   readonly leftAt: number | undefined;
   readonly stoppedAt: number;
 }
 
-/** The member `application` of drill-report.json: one entry for each Region with a task. */
+/** The `application` member of drill-report.json, with one entry for each Region that has a task. */
 export const ApplicationReport = z.array(
   z.strictObject({
     region: z.string(),
     restarts: z.number().int(),
-    /** From the Region's first change of host until ECS was called; null if either did not happen. */
+    /** Time from the Region's first host change until ECS was called. Null if either did not happen. */
     calledAfterMs: z.number().nullable(),
-    /** From the last write before the primary was left until the first write to another host; null without one. */
+    /**
+     * Time from the last write before the cutover until the first write to the new host. Null if there was no such
+     * write.
+     */
     outageMs: z.number().nullable(),
     acknowledged: z.number().int(),
-    /** Acknowledged, and missing in the cluster that takes writes at the end. */
+    /** The number of acknowledged writes that are missing from the final primary cluster. */
     lost: z.number().int(),
   }),
 );
 export type ApplicationReport = z.infer<typeof ApplicationReport>;
 
-/** What became of the application in each Region. Pure. */
+/** Summarises the application's results in each Region. Pure. */
 export const figuresOf = (observed: ObservedApplication): ApplicationReport =>
   [...Map.groupBy(observed.tasks, ({ region }) => region)].map(([region, tasks]) => {
     const { cache, entries, services, leftAt = 0 } = observed;
@@ -68,13 +71,13 @@ export const figuresOf = (observed: ObservedApplication): ApplicationReport =>
     };
   });
 
-/** The figures as people read them. Pure. */
+/** Formats the results for the terminal. Pure. */
 export const applicationLines = (report: ApplicationReport = []): readonly string[] =>
   report.flatMap(({ region, calledAfterMs, outageMs, acknowledged, lost }) => [
-    `The unchanged application in ${region} lost ${numberOf(lost)} of ${counted(acknowledged, 'acknowledged write')}.`,
+    `The unmodified application in ${region} lost ${numberOf(lost)} of ${counted(acknowledged, 'acknowledged write')}.`,
     calledAfterMs === null
       ? '  It was not restarted.'
-      : `  ECS was called ${lengthOf(calledAfterMs)} after the publication there. It ${outageMs === null ? 'never wrote to the new host' : `wrote again after ${lengthOf(outageMs)}`}.`,
+      : `  ECS was called ${lengthOf(calledAfterMs)} after the endpoint was published. It ${outageMs === null ? 'never wrote to the new host' : `resumed writing after ${lengthOf(outageMs)}`}.`,
   ]);
 
 const firstMovedWrite = (tasks: readonly ObservedTask[]): Sent | undefined =>

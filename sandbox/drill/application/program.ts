@@ -3,8 +3,8 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { Cluster, Redis } from 'ioredis';
 
 /**
- * The unchanged application of a drill: ioredis with its default settings, in a process of its own. It knows only its
- * environment, and nothing of failovers. For each acknowledged write it prints the key, and when the write was sent and
+ * The drill's unmodified application: ioredis with default settings, in its own process. It only reads its environment
+ * and is unaware of failovers. For each acknowledged write, it prints the key and the times when the write was sent and
  * acknowledged.
  */
 

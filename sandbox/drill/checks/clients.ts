@@ -2,27 +2,27 @@ import type { Entry } from '../../history.ts';
 import { lateWrites, lostWrites, outageOf, survivors } from '../measure.ts';
 import { type Check, type Observation, unless } from '../observation.ts';
 
-/** The longest time between a client's last acknowledgement and its end. */
+/** The maximum time between a client's last acknowledged write and when it stops. */
 export const RECENT_MS = 2_000;
-/** Redis servers copy and expire keys with a delay. */
+/** Redis replicates and expires keys with a delay. */
 const TOLERANCE_MS = 5_000;
 
 export const clientsFeltIt: Check = {
   name: 'clients-felt-it',
-  title: () => 'both clients wrote to the old primary before the outage, and got errors during it',
+  title: () => 'both clients wrote to the old primary before the outage and got errors during it',
   violations: ({ clients, scene, milestones: { began } }) =>
     clients.flatMap(({ name, writes, errors }) => [
       ...unless(
         writes.some(({ region, at }) => region === scene.home && began !== undefined && at < began),
         `the ${name} client never wrote to ${scene.home}`,
       ),
-      ...unless(errors > 0, `the ${name} client got no error, so the outage did not affect it`),
+      ...unless(errors > 0, `the ${name} client did not get any errors, so the outage did not affect it`),
     ]),
 };
 
 export const clientsCameBack: Check = {
   name: 'clients-came-back',
-  title: ({ scene }) => `both clients followed the published endpoint to ${scene.standby}, and stayed there`,
+  title: ({ scene }) => `both clients followed the published endpoint to ${scene.standby} and stayed there`,
   violations: ({ clients, scene, clientsStoppedAt }) =>
     clients.flatMap((client) => {
       const { backAt } = outageOf(client, scene);
@@ -32,44 +32,47 @@ export const clientsCameBack: Check = {
       return [
         ...unless(
           last?.region === scene.standby,
-          `the ${client.name} client wrote last to ${last?.region ?? 'an unknown address'}`,
+          `the ${client.name} client last wrote to ${last?.region ?? 'an unknown address'}`,
         ),
-        ...unless(silentMs <= RECENT_MS, `the ${client.name} client could not write in its last ${silentMs} ms`),
+        ...unless(silentMs <= RECENT_MS, `the ${client.name} client could not write for the last ${silentMs} ms`),
       ];
     }),
 };
 
 export const noLateWrites: Check = {
   name: 'no-late-writes',
-  title: ({ scene }) => `${scene.home} acknowledged no write of these clients after the promotion`,
+  title: ({ scene }) => `${scene.home} did not acknowledge any writes from these clients after the promotion`,
   violations: (observation) => {
     const late = lateWrites(observation);
     return unless(late.length === 0, `it acknowledged ${late.length} writes. The first is ${late[0]?.key}`);
   },
 };
 
-/** Replication between Regions is asynchronous, so writes after the recovery point may be lost. */
+/** Cross-Region replication is asynchronous, so writes after the recovery point can be lost. */
 export const lossWithinBound: Check = {
   name: 'loss-within-bound',
-  title: () => 'these clients lost no write from before the recovery point that the run reported',
+  title: () => 'these clients did not lose any writes from before the reported recovery point',
   violations: (observation) => {
     const lost = lostWrites(observation);
     if (lost.length === 0) return [];
     const point = Date.parse(toldIn(observation).recoveryPoint ?? '');
-    if (Number.isNaN(point)) return [`${lost.length} writes were lost, and the run reported no recovery point`];
+    if (Number.isNaN(point)) return [`${lost.length} writes were lost, but the run did not report a recovery point`];
     return lost.flatMap(({ key, region, at }) => [
-      ...unless(region === observation.scene.home, `${key} is lost, although ${region} acknowledged it`),
-      ...unless(at >= point, `${key} is lost, although it was acknowledged ${point - at} ms before the recovery point`),
+      ...unless(region === observation.scene.home, `${key} was lost, although ${region} acknowledged it`),
+      ...unless(
+        at >= point,
+        `${key} was lost, although it was acknowledged ${point - at} ms before the recovery point`,
+      ),
     ]);
   },
 };
 
 export const timesToLiveSurvive: Check = {
   name: 'times-to-live-survive',
-  title: () => 'keys from the old primary kept their times to live',
+  title: () => 'keys from the old primary kept their TTLs',
   violations: (observation) => {
     const kept = survivors(observation);
-    if (kept.length === 0) return ['no key from the old primary is left to compare'];
+    if (kept.length === 0) return ['no keys from the old primary are left to compare'];
     return kept.flatMap(({ key, at }) => {
       const stored = observation.stored.get(key);
       if (!stored) return [];
@@ -87,13 +90,13 @@ interface Told {
   readonly recoveryPoint?: string;
 }
 
-/** The outputs of the successful executions in the Region that took over, oldest first. */
+/** Returns the outputs of the successful executions in the promoted Region, oldest first. */
 export const outputsIn = ({ entries, scene }: Pick<Observation, 'entries' | 'scene'>): readonly Told[] =>
   entries
     .filter(({ kind, region, name }) => kind === 'execution' && region === scene.standby && name === 'SUCCEEDED')
     .map(outputOf);
 
-/** The loss in the output of the execution that promoted; empty if there is none. */
+/** Returns the output of the execution that failed over, which includes the loss. Empty if there is none. */
 export const toldIn = (observation: Pick<Observation, 'entries' | 'scene'>): Told =>
   outputsIn(observation).findLast(({ outcome }) => outcome === 'lossy') ?? {};
 
@@ -108,13 +111,13 @@ const outputOf = ({ detail }: Entry): Told => {
 export const nameFollowed: Check = {
   name: 'name-followed',
   title: ({ scene }) =>
-    `the clients of ${scene.takeoverName} could write again while Route 53's control plane was down`,
+    `clients that use ${scene.takeoverName} could write again while Route 53's control plane was down`,
   violations: ({ clients, scene, milestones: { flagSeen, healed = Number.POSITIVE_INFINITY } }) => [
-    ...unless(flagSeen !== undefined, 'Route 53 never saw the flag'),
+    ...unless(flagSeen !== undefined, 'Route 53 never detected the takeover flag'),
     ...clients.flatMap((client) =>
       unless(
         (outageOf(client, scene).backAt ?? healed) < healed,
-        `the ${client.name} client could not write before ${scene.home} was back`,
+        `the ${client.name} client could not write until ${scene.home} had recovered`,
       ),
     ),
   ],

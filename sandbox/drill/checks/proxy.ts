@@ -13,21 +13,21 @@ export const proxyFollowed: Check = {
     const wrote = (from: number, to: number): boolean => byDefault.some(({ at }) => at >= from && at < to);
     return [
       ...unless(wrote(0, began), `it never wrote to ${scene.home}`),
-      ...unless(wrote(promotionWritable, healed), `it did not write while only ${scene.standby} took writes`),
-      ...unless(wrote(clientsStoppedAt - RECENT_MS, Number.POSITIVE_INFINITY), 'it could not write in the end'),
+      ...unless(wrote(promotionWritable, healed), `it did not write while only ${scene.standby} was accepting writes`),
+      ...unless(wrote(clientsStoppedAt - RECENT_MS, Number.POSITIVE_INFINITY), 'it could not write at the end'),
     ];
   },
 };
 
-/** An acknowledgement that left the primary before its loss may still be on its way for this long. */
+/** How long an acknowledgement that the primary sent before the outage can still be in flight. */
 const IN_FLIGHT_MS = 1000;
 
-/** No proxy can save a write that was not yet replicated when its Region was lost. */
+/** A proxy cannot save a write that had not been replicated when its Region was lost. */
 export const proxyLostNothing: Check = {
   name: 'proxy-lost-nothing',
   title: ({ scene }) => {
-    if (scene.kind !== 'loss') return `${client} lost no write`;
-    return `${client} lost no write to ${scene.staleReads ? 'a replica, or to ' : ''}the old primary that returned`;
+    if (scene.kind !== 'loss') return `${client} did not lose any writes`;
+    return `${client} did not lose any writes to ${scene.staleReads ? 'a replica or ' : ''}the recovered old primary`;
   },
   violations: ({ byDefault, stored, scene, milestones: { began = 0, promotionCalled = 0 } }) => {
     const sinceLoss = scene.staleReads ? began + IN_FLIGHT_MS : promotionCalled;
@@ -37,19 +37,20 @@ export const proxyLostNothing: Check = {
   },
 };
 
-/** The proxy turns to a replica after 6 s. The rest is for the client's reconnection, and for a busy machine. */
+/** The proxy falls back to a replica after 6 s. The rest allows for the client to reconnect and for a busy machine. */
 const READ_OUTAGE_MS = 10_000;
 
 export const proxyRead: Check = {
   name: 'proxy-read',
-  title: () => `${client} could read in the outage, and never waited over ${lengthOf(READ_OUTAGE_MS)} for a read`,
+  title: () =>
+    `${client} could read during the outage and never waited more than ${lengthOf(READ_OUTAGE_MS)} for a read`,
   violations: (observation) => {
     const { milestones, clientsStoppedAt } = observation;
     const { began = clientsStoppedAt, promotionWritable = clientsStoppedAt } = milestones;
     const longestMs = readOutageMs(observation) ?? 0;
     const hasRead = observation.readsAt.some((at) => at > began + IN_FLIGHT_MS && at < promotionWritable);
     return [
-      ...unless(hasRead, 'no replica answered a read'),
+      ...unless(hasRead, 'no replica served a read'),
       ...unless(longestMs <= READ_OUTAGE_MS, `it could not read for ${lengthOf(longestMs)}`),
     ];
   },

@@ -3,13 +3,13 @@ import type { Entry } from '../../history.ts';
 import { type Check, unless } from '../observation.ts';
 import type { Scene } from '../scene.ts';
 
-/** The epoch as the TXT record holds it. */
+/** Formats an epoch as it appears in the TXT record. */
 const said = ({ counter, region }: Epoch): string => `${counter} ${region}`;
 
 export const parametersAgree: Check = {
   name: 'parameters-agree',
   title: ({ scene }) =>
-    `the parameters of ${scene.members.join(' and ')} point to ${scene.standby}, with the same epoch`,
+    `the parameters in ${scene.members.join(' and ')} point to ${scene.standby}, with the same epoch`,
   violations: ({ published, scene }) => {
     const reference = published[scene.standby];
     return scene.members.flatMap((region) => {
@@ -18,11 +18,11 @@ export const parametersAgree: Check = {
       return [
         ...unless(
           record.primaryRegion === scene.standby,
-          `the parameter of ${region} points to ${record.primaryRegion}`,
+          `the parameter in ${region} points to ${record.primaryRegion}`,
         ),
         ...unless(
           !reference || said(record.epoch) === said(reference.epoch),
-          `${region} has the epoch ${said(record.epoch)}, and ${scene.standby} has ${reference ? said(reference.epoch) : 'none'}`,
+          `${region} has epoch ${said(record.epoch)}, but ${scene.standby} has ${reference ? said(reference.epoch) : 'none'}`,
         ),
       ];
     });
@@ -31,7 +31,7 @@ export const parametersAgree: Check = {
 
 export const recordAgrees: Check = {
   name: 'record-agrees',
-  title: ({ scene }) => `${scene.record} points to ${scene.standby}, with the epoch of the parameter`,
+  title: ({ scene }) => `${scene.record} points to ${scene.standby}, with the same epoch as the parameter`,
   violations: ({ record, published, scene }) => {
     const expected = published[scene.standby];
     if (!expected) return [`${scene.standby} has no valid parameter to compare with`];
@@ -42,16 +42,16 @@ export const recordAgrees: Check = {
         record.target === endpoint,
         `${scene.record} points to ${record.target ?? 'nothing'}, not to ${endpoint}`,
       ),
-      ...unless(record.epoch === epoch, `${scene.epochRecord} says ${record.epoch ?? 'nothing'}, not ${epoch}`),
+      ...unless(record.epoch === epoch, `${scene.epochRecord} contains ${record.epoch ?? 'nothing'}, not ${epoch}`),
     ];
   },
 };
 
 export const oldPrimaryFollows: Check = {
   name: 'old-primary-follows',
-  title: ({ scene }) => `${scene.home} replicates ${scene.standby}`,
+  title: ({ scene }) => `${scene.home} replicates from ${scene.standby}`,
   violations: ({ milestones, oldPrimaryLink, scene }) => [
-    ...unless(scene.kind !== 'loss' || milestones.healed !== undefined, `${scene.home} never came back`),
+    ...unless(scene.kind !== 'loss' || milestones.healed !== undefined, `${scene.home} never recovered`),
     ...unless(milestones.demoted !== undefined, `${scene.home} did not become a secondary`),
     ...unless(oldPrimaryLink === 'up', `its link to the new primary is ${oldPrimaryLink ?? 'missing'}`),
   ],
@@ -59,7 +59,7 @@ export const oldPrimaryFollows: Check = {
 
 export const oldPrimaryNeverPublishesItself: Check = {
   name: 'old-primary-silent',
-  title: ({ scene }) => `${scene.home} never published itself again`,
+  title: ({ scene }) => `${scene.home} never published itself as the primary again`,
   violations: ({ entries, scene, milestones: { began } }) => {
     const after = entries.filter(({ at }) => began !== undefined && at > began);
     return after.flatMap((entry) => [
@@ -74,7 +74,7 @@ const publishes = ({ name, detail }: Entry, { parameter, home }: Scene): boolean
   detail?.parameter === parameter &&
   String(detail.value).includes(`"primaryRegion":"${home}"`);
 
-/** Whether the batch writes an epoch of a Region other than the standby. */
+/** Whether the batch writes an epoch for a Region other than the standby. */
 const leadsBack = ({ name, detail }: Entry, { standby }: Scene): boolean => {
   if (name !== 'route53:ChangeResourceRecordSets' || !Array.isArray(detail?.changes)) return false;
   const created = detail.changes.filter(({ action, type }) => action !== 'DELETE' && type === 'TXT');

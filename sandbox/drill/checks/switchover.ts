@@ -5,13 +5,14 @@ import { type Check, unless } from '../observation.ts';
 import { isVerdict } from '../play.ts';
 import { outputsIn } from './clients.ts';
 
-/** Writes wait during a switchover, so no write may be lost. */
+/** Writes are paused during a switchover, so none may be lost. */
 export const nothingLost: Check = {
   name: 'nothing-lost',
   title: () => 'no acknowledged write was lost, and the run proved it',
   violations: (observation) => {
     const lost = lostWrites(observation);
-    // The failover in an outage is `lossy`, because it does not know of the pause. The game day has the proof.
+    // The failover in a staged outage is `lossy`, because it is unaware of the pause. The game day's output has the
+    // proof.
     const isProven = outputsIn(observation).some(({ outage }) => outage?.isLossless === true);
     const outcome = isProven
       ? 'lossless'
@@ -30,23 +31,23 @@ export const gameDayPassed: Check = {
   name: 'game-day-passed',
   title: ({ scene }) =>
     scene.outage
-      ? 'the game day passed: a failover ended its outage, and the primary moved home again'
-      : 'the game day passed: the test alarm arrived, and the primary moved away and home again',
+      ? 'the game day passed: a failover ended its outage, and the primary failed back'
+      : 'the game day passed: the test alarm arrived, and the primary switched over and back',
   violations: ({ entries }) => {
     const verdict = entries.find(isVerdict)?.detail;
     return unless(
       String(verdict?.subject).endsWith('passed'),
-      verdict ? String(verdict.message).replaceAll('\n', ' ') : 'no page has the result of the game day',
+      verdict ? String(verdict.message).replaceAll('\n', ' ') : 'no page reported the game day result',
     );
   },
 };
 
 export const peopleReadIt: Check = {
   name: 'people-were-told',
-  title: ({ scene }) => `people were paged once that the primary moved to ${scene.standby}`,
+  title: ({ scene }) => `exactly one page reported that the primary moved to ${scene.standby}`,
   violations: ({ entries, milestones: { began } }) => {
     const pages = entries.filter(({ kind, at }) => kind === 'page' && began !== undefined && at >= began);
-    // The end of a rollout comes on top, and so do CloudWatch's own alarms: `primary-down` fires if the move takes long.
+    // Ignores rollout pages and CloudWatch alarm pages: `primary-down` fires if the move takes a long time.
     const subjects = pages
       .filter((page) => isByFunction(page) && !isFollowPage(page))
       .map(({ detail }) => String(detail?.subject));

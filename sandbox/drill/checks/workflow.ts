@@ -21,7 +21,7 @@ export const promotedForCause: Check = {
 
 export const promotedOnce: Check = {
   name: 'promoted-once',
-  title: () => 'one promotion was called, and it took effect',
+  title: () => 'exactly one promotion was requested, and it took effect',
   violations: ({ entries }) => {
     const accepted = effects(entries, 'elasticache:promotion-accepted').length;
     const promoted = effects(entries, 'elasticache:promoted').length;
@@ -71,7 +71,7 @@ export const functionsHealthy: Check = {
       .map(({ region, name, detail }) => `${name} in ${region}: ${whyItFailed(String(detail?.error))}`),
 };
 
-/** The history has the error of a function as the JSON that Lambda answers. */
+/** The history stores a function's error as the JSON that Lambda returns. */
 const whyItFailed = (answer: string): string => {
   const { errorType } = Object(parseJson(answer));
   return typeof errorType === 'string' ? whyFailed({ Error: errorType, Cause: answer }) : answer;
@@ -79,7 +79,7 @@ const whyItFailed = (answer: string): string => {
 
 export const peopleWereTold: Check = {
   name: 'people-were-told',
-  title: ({ scene }) => `${scene.standby} paged people before and after the failover, and when ${scene.home} was back`,
+  title: ({ scene }) => `${scene.standby} sent pages before and after the failover, and when ${scene.home} recovered`,
   violations: ({ entries, scene, milestones }) => {
     const { began = Number.POSITIVE_INFINITY, verified, toldFollowing } = milestones;
     const pages = entries
@@ -87,12 +87,12 @@ export const peopleWereTold: Check = {
       .filter(isByFunction);
     const after = pages.filter(({ at }) => verified !== undefined && at >= verified);
     return [
-      ...unless(pages.length > after.length, 'no page came before the failover had ended'),
+      ...unless(pages.length > after.length, 'no page was sent before the failover completed'),
       ...unless(
         after.some(({ at }) => at !== toldFollowing),
-        'no page came after the failover',
+        'no page was sent after the failover',
       ),
-      ...unless(toldFollowing !== undefined, `no page says that ${scene.home} follows`),
+      ...unless(toldFollowing !== undefined, `no page reported that ${scene.home} had rejoined`),
     ];
   },
 };

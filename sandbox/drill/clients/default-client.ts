@@ -4,25 +4,24 @@ import type { Acknowledged } from './session-client.ts';
 import type { Source, Target } from './sources.ts';
 
 interface Options {
-  /** Used only to find the first primary: a client that sees no error does not look for another one. */
+  /** Only used to find the initial primary, because a client that never gets an error does not look for a new one. */
   readonly source: Pick<Source, 'target'>;
   readonly addressOf: (target: Target) => Endpoint | undefined;
   readonly clock: Clock;
   readonly timeToLiveMs: number;
-  /** Reads share the connection of the writes. */
+  /** Reads use the same connection as writes. */
   readonly alsoReads: boolean;
 }
 
 const pauseMs = 100;
 
 /**
- * An application with the default settings of ioredis, which docs/clients.md warns of. Its writes wait for the lost
- * Region, without an error. When that Region returns, the old primary acknowledges them before it learns that it was
- * replaced.
+ * An application with the default ioredis settings, which docs/clients.md warns against. Its writes wait for the lost
+ * Region without failing. When that Region recovers, the old primary acknowledges them before it is demoted.
  */
 export class DefaultClient {
   readonly acknowledged: Acknowledged[] = [];
-  /** When each read was answered. */
+  /** The time of each successful read. */
   readonly readsAt: number[] = [];
   #redis: Client | undefined;
   #isReading = false;
@@ -39,7 +38,9 @@ export class DefaultClient {
     this.#redis?.disconnect();
   }
 
-  /** A secondary redirects each write in a loop, with a new connection each time. That would starve the sandbox. */
+  /**
+   * A secondary redirects each write in a loop, opening a new connection every time, which would starve the sandbox.
+   */
   #giveUp(): void {
     this.#stopped = true;
     this.#redis?.disconnect();
@@ -61,7 +62,7 @@ export class DefaultClient {
     }
   }
 
-  /** One read at a time, so that waiting reads do not fill the proxy's buffer. */
+  /** Sends one read at a time, so that pending reads do not fill the proxy's buffer. */
   async #read(key: string, clock: Clock): Promise<void> {
     if (this.#isReading) return;
     this.#isReading = true;

@@ -4,20 +4,23 @@ import type { Address } from '../../relay.ts';
 
 export type Client = Redis | Cluster;
 
-/** An endpoint, with what a client needs to use it. */
+/** An endpoint and the options for connecting to it. */
 export interface Endpoint extends Address, ClientOptions {
   /** @default false */
   readonly clusterMode?: boolean;
 }
 
 interface Settings {
-  /** Of each connection. */
+  /** Options for each connection. */
   readonly redis?: Omit<RedisOptions, 'replyMapping'>;
   /** Used only in cluster mode. */
   readonly cluster?: Omit<ClusterOptions, 'redisOptions'>;
 }
 
-/** A client of the kind that the endpoint needs. The command that fails reports the error, so no event does. */
+/**
+ * Creates a standalone or cluster client, depending on the endpoint. Error events are ignored, because the failing
+ * command reports the error.
+ */
 export const clientAt = (
   { host, port, clusterMode, ...access }: Endpoint,
   { redis, cluster }: Settings = {},
@@ -30,14 +33,14 @@ export const clientAt = (
 };
 
 /**
- * Settings for the drill's own reading and writing of many keys, which must not fail on a busy machine. A
- * timer for each command would slow a million keys down.
+ * Settings for the drill's bulk reads and writes, which must not fail on a busy machine. A timer per command would be
+ * too slow for a million keys.
  */
 export const inBulk: Settings = {
   redis: { maxRetriesPerRequest: 1 },
   cluster: { slotsRefreshTimeout: 30_000, clusterRetryStrategy: null },
 };
 
-/** The connection to the primary of each shard. */
+/** Returns a connection to each shard's primary. */
 export const primariesOf = (client: Client): readonly Redis[] =>
   client instanceof Cluster ? client.nodes('master') : [client];

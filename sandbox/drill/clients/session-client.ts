@@ -15,19 +15,22 @@ export interface Acknowledged {
 interface Options {
   readonly name: string;
   readonly source: Source;
-  /** The address behind a published one, as seen from the client's Region, with TLS and login. Undefined if there is none. */
+  /**
+   * Resolves a published address from the client's Region, with TLS options and credentials. Undefined if it does not
+   * resolve.
+   */
   readonly addressOf: (target: Target) => Endpoint | undefined;
   readonly clock: Clock;
   readonly random: () => number;
   readonly writesPerSecond: number;
   readonly timeToLiveMs: number;
-  /** Time limit for connecting, and for each write. */
+  /** The timeout for connecting and for each write. */
   readonly deadlineMs: number;
-  /** Called when writes begin to fail, and when they work again. */
+  /** Called when writes start failing and when they recover. */
   readonly onChange: (state: 'lost' | 'back', host: string | undefined) => void;
 }
 
-/** An application that writes sessions one after the other, to the primary that its source names. */
+/** An application that writes sessions sequentially to the primary that its source points to. */
 export class SessionClient {
   readonly name: string;
   readonly acknowledged: Acknowledged[] = [];
@@ -48,7 +51,7 @@ export class SessionClient {
     return this.acknowledged.at(-1);
   }
 
-  /** Resolves after the current write. Can be called again. */
+  /** Resolves after the current write. Idempotent. */
   async stop(): Promise<void> {
     this.#stopped = true;
     this.#options.source.stop();
@@ -70,7 +73,7 @@ export class SessionClient {
     const key = `drill:${name}:${number}`;
     const value = `${name}-${number}-${clock.now()}`;
     try {
-      const redis = await this.#connected(target);
+      const redis = await this.#getConnection(target);
       await redis.set(key, value, 'PX', timeToLiveMs);
       this.acknowledged.push({ key, value, at: clock.now(), host: target.host });
       if (this.#state !== 'back') onChange('back', target.host);
@@ -83,13 +86,13 @@ export class SessionClient {
     }
   }
 
-  /** Connects anew as soon as another address is published. */
-  async #connected(target: Target): Promise<Client> {
+  /** Reconnects as soon as a new address is published. */
+  async #getConnection(target: Target): Promise<Client> {
     const to = `${target.host}:${target.port}`;
     if (this.#connection?.to === to) return this.#connection.redis;
     this.#disconnect();
     const address = this.#options.addressOf(target);
-    if (!address) throw new Error(`nothing is known at ${to}`);
+    if (!address) throw new Error(`there is no server at ${to}`);
     this.#connection = { to, redis: await connect(address, this.#options.deadlineMs) };
     return this.#connection.redis;
   }
@@ -100,7 +103,7 @@ export class SessionClient {
   }
 }
 
-/** A connection that never reconnects by itself. Rejects after the deadline. */
+/** Opens a connection that never reconnects automatically. Rejects after the deadline. */
 const connect = async (endpoint: Endpoint, deadlineMs: number): Promise<Client> => {
   const atOnce = { lazyConnect: true, enableOfflineQueue: false, enableReadyCheck: false };
   const deadlines = { connectTimeout: deadlineMs, commandTimeout: deadlineMs };
@@ -117,7 +120,7 @@ const connect = async (endpoint: Endpoint, deadlineMs: number): Promise<Client> 
   }
 };
 
-/** A dark Region neither accepts nor refuses a connection, so the handshake needs its own deadline. */
+/** An unreachable Region neither accepts nor refuses a connection, so the handshake needs its own deadline. */
 const within = async (work: Promise<unknown>, ms: number): Promise<void> => {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {

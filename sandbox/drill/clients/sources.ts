@@ -8,14 +8,14 @@ export interface Target {
   readonly port: number;
 }
 
-/** Where a client finds the primary: only by what was published. */
+/** Finds the primary for a client, using only published information. */
 export interface Source {
-  /** The newest known target; undefined before the first. Never waits. */
+  /** Returns the latest known target, or undefined if there is none yet. Never blocks. */
   readonly target: () => Target | undefined;
   readonly stop: () => void;
 }
 
-/** Repeats `work`, which returns the pause until its next run. The returned function ends the repetition. */
+/** Runs `work` repeatedly. `work` returns the delay until its next run. The returned function stops the loop. */
 export const every = (clock: Clock, work: () => Promise<number>): (() => void) => {
   let stopped = false;
   let cancel = (): void => {};
@@ -32,14 +32,14 @@ export const every = (clock: Clock, work: () => Promise<number>): (() => void) =
 };
 
 interface ParameterOptions {
-  /** One for each member Region, so that the client does not depend on one of them. */
+  /** One client for each member Region, so that the application does not depend on any single Region. */
   readonly stores: readonly SSMClient[];
   readonly parameter: string;
   readonly pollMs: number;
   readonly clock: Clock;
 }
 
-/** Reads the published record of every member Region, and follows the highest epoch of all that it read. */
+/** Reads the published endpoint from every member Region and follows the highest epoch seen so far. */
 export const parameterSource = ({ stores, parameter, pollMs, clock }: ParameterOptions): Source => {
   let newest: PublishedEndpoint | undefined;
   const read = async (store: SSMClient): Promise<void> => {
@@ -48,7 +48,7 @@ export const parameterSource = ({ stores, parameter, pollMs, clock }: ParameterO
       const record = PublishedEndpoint.parse(JSON.parse(Parameter?.Value ?? ''));
       if (!newest || isNewer(record, newest)) newest = record;
     } catch {
-      // The Region is dark or has published nothing yet. The other Regions and the next poll count.
+      // The Region is unreachable or has not published yet. Rely on the other Regions and the next poll.
     }
   };
   const stop = every(clock, async () => {
@@ -67,15 +67,18 @@ export const parameterSource = ({ stores, parameter, pollMs, clock }: ParameterO
   };
 };
 
-/** Epochs are pairs: the counter decides, then the Region's name. */
+/** Compares epochs by counter, then by Region name. */
 const isNewer = ({ epoch: a }: PublishedEndpoint, { epoch: b }: PublishedEndpoint): boolean =>
   a.counter > b.counter || (a.counter === b.counter && a.region > b.region);
 
 interface RecordOptions {
   readonly record: string;
-  /** The name of `dns.takeover`. A new one leads to the refuge at first, so it is used once it has led to the record. */
+  /**
+   * The `dns.takeover` name. It initially points to the takeover Region, so it is only used once it has resolved to the
+   * DNS record.
+   */
   readonly name?: string | undefined;
-  /** DNS does not give the port, so the application is configured with it. */
+  /** DNS does not provide the port, so it comes from the application's configuration. */
   readonly port: number;
   /** The DNS server's address and port. */
   readonly server: string;
@@ -83,7 +86,7 @@ interface RecordOptions {
   readonly clock: Clock;
 }
 
-/** Resolves the DNS record or the name in front of it, and again when its time to live is over. */
+/** Resolves the DNS record, or the takeover name in front of it, and resolves it again when the TTL expires. */
 export const recordSource = ({ record, name, port, server, deadlineMs, clock }: RecordOptions): Source => {
   const resolver = new Resolver({ timeout: deadlineMs, tries: 1 });
   resolver.setServers([server]);
@@ -97,7 +100,7 @@ export const recordSource = ({ record, name, port, server, deadlineMs, clock }: 
       address = answer?.address ?? address;
       return (answer?.ttl ?? 1) * 1000;
     } catch {
-      // There is no record yet, or no answer. The client keeps the last address.
+      // The DNS record does not exist yet, or there was no response. The client keeps the last address.
       return 1000;
     }
   });

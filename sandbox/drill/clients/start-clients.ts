@@ -11,14 +11,14 @@ import { every, parameterSource, recordSource, type Source, type Target } from '
 
 export interface Clients {
   readonly all: readonly SessionClient[];
-  /** Judged only behind the proxy. Otherwise it shows what default settings lose. */
+  /** Only checked when it is behind the proxy. Otherwise it demonstrates how many writes the default settings lose. */
   readonly byDefault: DefaultClient;
   readonly stop: () => Promise<void>;
 }
 
 /**
- * Starts the clients in their Region: one reads the parameter, one resolves the DNS record, and one has default
- * settings. With `proxyPort`, the last one connects there, and also reads.
+ * Starts three clients in their Region: one reads the parameter, one resolves the DNS record, and one uses default
+ * settings. With `proxyPort`, the third client connects through the proxy and also reads.
  */
 export const startClients = (
   world: World,
@@ -28,7 +28,7 @@ export const startClients = (
   const { clock, history } = world;
   const { clientsAt, datastore, proxyPort } = scene;
   const servers = world.redis.get(datastore);
-  if (!servers) throw new RangeError(`the sandbox runs no servers for ${datastore}`);
+  if (!servers) throw new RangeError(`the sandbox has no servers for ${datastore}`);
   const { port } = servers;
   const { pollMs, deadlineMs } = clientSettings;
 
@@ -79,8 +79,8 @@ export const startClients = (
 };
 
 /**
- * Publishes the number of a client's new errors, even if it is 0, in the metric that the client's alarm watches. The
- * returned function ends that.
+ * Publishes a client's new error count, even if it is 0, to the metric that the client alarm watches. The returned
+ * function stops publishing.
  */
 const publishErrors = (world: World, scene: Scene, client: SessionClient): (() => void) => {
   const cloudwatch = new CloudWatchClient(awsOptions(world, scene.clientsAt));
@@ -115,7 +115,7 @@ const awsOptions = ({ endpoint }: World, region: string) => {
   };
 };
 
-/** Adds the header that tells the sandbox where in its world a request comes from. */
+/** Adds the header that specifies a request's simulated origin. */
 const calledFrom = <Input extends object, Output extends object>(region: string): Pluggable<Input, Output> => ({
   applyToStack: (stack) =>
     stack.add(

@@ -8,7 +8,7 @@ import { withPublished } from './published.ts';
 import type { Played } from './report.ts';
 import type { Scene } from './run.ts';
 
-/** The unchanged application in the drill of a restore. Without one, nothing happens here. */
+/** Runs the unmodified application in a restore drill. These functions do nothing if there is no application. */
 
 const patienceMs = 120_000;
 
@@ -17,17 +17,17 @@ const timeLimit = ({ world: { clock } }: Scene): (() => boolean) => {
   return () => clock.now() > deadline;
 };
 
-/** Waits until the application writes in each of its Regions. Throws `SandboxError` if it does not. */
+/** Waits until the application is writing in each of its Regions. Throws `SandboxError` on timeout. */
 export const awaitApplication = async (scene: Scene): Promise<void> => {
   const { world, application, cache, home, say } = scene;
   if (!application) return;
-  say(`Starting an unchanged application of ${cache} in ${application.regions.join(' and ')}`);
+  say(`Starting an unmodified application that uses ${cache} in ${application.regions.join(' and ')}`);
   await watchCachesFirst(world);
   if (!(await until(() => application.follows({ from: home }), { isOver: timeLimit(scene) })))
     throw new SandboxError(`the application could not write to ${cache}: if this machine is busy, try again later`);
 };
 
-/** Waits for the rollout after a restore, and adds what became of the application. Its home stays lost. */
+/** Waits for the rollout after a restore and adds the application's results. The home Region stays down. */
 export const followRestore = async (
   scene: Scene,
   { played, backedUpAt }: { played: Played; backedUpAt: number },

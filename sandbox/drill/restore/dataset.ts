@@ -1,8 +1,7 @@
 import { type Client, primariesOf } from '../clients/redis-client.ts';
 
 /**
- * The data of a cache. Its size and creation time determine every key and value, so nobody has to keep a copy to
- * compare.
+ * A generated data set. Its size and creation time determine every key and value, so no copy is needed for comparison.
  */
 export interface Dataset {
   readonly keys: number;
@@ -13,8 +12,8 @@ const hourMs = 3_600_000;
 const perBatch = 5000;
 
 /**
- * Of ten keys, six never expire, three expire after more than an hour, and one expires before anybody can have restored
- * it.
+ * Out of every ten keys, six never expire, three expire after more than an hour, and one expires before a restore can
+ * complete.
  */
 const endOf = (index: number, { madeAt }: Dataset): number | undefined => {
   const kind = index % 10;
@@ -30,7 +29,7 @@ const batches = function* ({ keys }: Dataset): Generator<readonly number[]> {
     yield Array.from({ length: Math.min(perBatch, keys - from) }, (_, index) => from + index);
 };
 
-/** Writes all keys, and waits until a replica has them, if there is one. */
+/** Writes all keys and waits until a replica has them, if there is a replica. */
 export const fill = async (cache: Client, data: Dataset): Promise<void> => {
   const commandOf = (index: number): Command => {
     const end = endOf(index, data);
@@ -52,14 +51,15 @@ const answersTo = async (cache: Client, commands: Command[]): Promise<readonly u
   return (answers ?? []).map(([, answer]) => answer);
 };
 
-/** How a restored cache compares with the data. */
+/** The result of comparing a restored cache with the data set. */
 export interface Comparison {
   /**
-   * Keys that must be there. `right` counts those that are, with their value and, to the second, their time to live.
+   * The number of keys that must exist. `right` counts those with the correct value and a TTL that is accurate to the
+   * second.
    */
   readonly expected: number;
   readonly right: number;
-  /** Keys that are there although they had expired. */
+  /** The number of keys that exist even though they should have expired. */
   readonly undead: number;
 }
 

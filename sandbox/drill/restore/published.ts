@@ -7,7 +7,7 @@ import type { World } from '../../world.ts';
 import { type Client, clientAt, inBulk } from '../clients/redis-client.ts';
 import { unanswered } from '../unanswered.ts';
 
-/** Uses a cache as its clients do: through the published endpoint of a Region. */
+/** Connects to a cache as its clients do, through a Region's published endpoint. */
 export const withPublished = async <T>(
   world: World,
   { cache, region }: { cache: string; region: string },

@@ -9,19 +9,19 @@ import type { ApplicationReport } from '../application/observed.ts';
 import { rolloutDelays } from '../settings.ts';
 import type { Comparison } from './dataset.ts';
 
-/** ElastiCache's share of a restore, in milliseconds. Every report lists it. */
+/** The simulated ElastiCache delays in a restore, in milliseconds. Every report lists them. */
 export const restoreDelays = { snapshot: 5_000, exportSnapshot: 5_000, createCluster: 20_000, deleteCluster: 2_000 };
 
 const ofElastiCache = [
-  { what: 'to make a backup', ms: restoreDelays.snapshot },
-  { what: 'to write it to S3', ms: restoreDelays.exportSnapshot },
+  { what: 'to take a backup', ms: restoreDelays.snapshot },
+  { what: 'to export it to S3', ms: restoreDelays.exportSnapshot },
   { what: 'to create a cluster. AWS takes minutes, and longer for more data', ms: restoreDelays.createCluster },
 ];
 
 export const serverlessIsAssumed =
-  'One server played the serverless cache. Only a restore test in your account shows whether AWS loads such a backup.';
+  'A single server simulated the serverless cache. Only a restore test in your account shows whether AWS loads such a backup.';
 
-/** What became of a restore or its test. Only a restore compares the keys. */
+/** The result of a restore or a restore test. Only a real restore compares the keys. */
 export interface Played extends Partial<Comparison> {
   /** The Region that was lost. Absent in a test. */
   readonly lost?: string;
@@ -29,13 +29,13 @@ export interface Played extends Partial<Comparison> {
   readonly execution: string;
   readonly outcome: string;
   readonly reason: string;
-  /** From the request to the end of the run. */
+  /** Time from the request to the end of the run. */
   readonly restoreMs: number;
-  /** The part of `restoreMs` in which ElastiCache was not creating and loading the cluster. */
+  /** `restoreMs` minus the time that ElastiCache spent creating and loading the cluster. */
   readonly ownMs: number;
-  /** What a test measured itself. */
+  /** The measurements that a restore test reported. */
   readonly measured?: Measured;
-  /** The unchanged application, if the cache has ECS services. */
+  /** The unmodified application, if the cache has ECS services. */
   readonly application?: ApplicationReport;
   readonly checks: Report['checks'];
 }
@@ -48,13 +48,16 @@ interface Told extends Played {
   readonly keys: number;
 }
 
-/** `drill-report.json` of a restore. Everything in it was measured in this run, except for what `simulated` lists. */
+/**
+ * The `drill-report.json` of a restore drill. Every value was measured in this run, except for those listed in
+ * `simulated`.
+ */
 export interface RestoreDrillReport extends Told {
   readonly version: 1;
-  /** Whether every check passed, as the exit status tells. */
+  /** Whether every check passed. Matches the exit status. */
   readonly held: boolean;
   readonly simulated: typeof ofElastiCache;
-  /** What drill-report.html shows. */
+  /** The data behind drill-report.html. */
   readonly incident: Report;
 }
 
@@ -63,7 +66,7 @@ export interface Drilled {
   readonly html: string;
 }
 
-/** Reads the run through the SDK, as `gdf report` does in AWS, and adds the drill's own checks. */
+/** Reads the run through the SDK, as `gdf report` does in AWS, and adds the drill's checks. */
 export const reportOf = async (world: World, told: Told): Promise<Drilled> => {
   const { cache, restoredIn, lost, execution, askedAt, checks, application } = told;
   const simulated = [...ofElastiCache, ...(application ? rolloutDelays.map(({ what, ms }) => ({ what, ms })) : [])];

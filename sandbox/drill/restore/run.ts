@@ -29,7 +29,7 @@ export interface Setting {
   readonly onWorld: (world: World) => void;
 }
 
-/** A cache that is filled and backed up. */
+/** The context of a restore drill: the cache to fill and back up, and its Regions. */
 export interface Scene {
   readonly world: World;
   readonly cache: string;
@@ -37,13 +37,13 @@ export interface Scene {
   readonly standby: string;
   readonly data: Dataset;
   readonly say: (text: string) => void;
-  /** Runs if the cache has an ECS service in `standby`, except in a test. */
+  /** Present if the cache has an ECS service in `standby`, except in a restore test. */
   readonly application: DrilledApplication | undefined;
 }
 
 /**
- * Backs a cache up. Then it loses its Region and restores it in the other one, or only tests the restore. The world has
- * stopped when this resolves, unless `keep` is set, and always when it rejects.
+ * Backs up a cache, then either cuts off its Region and restores it in the other Region, or only tests the restore. The
+ * world is stopped before this resolves, unless `keep` is set, and always before it rejects.
  */
 export const runRestoreDrill = async (setting: Setting): Promise<Drilled & { readonly summary: readonly Line[] }> => {
   const { flags, screen, now } = setting;
@@ -58,7 +58,9 @@ export const runRestoreDrill = async (setting: Setting): Promise<Drilled & { rea
   const config = flags.restart ? withService(setting.config, cache) : setting.config;
   const isServed = !flags.test && servicesOf(config.backups?.[cache] ?? {}, standby).length > 0;
   if (flags.restart && !isServed)
-    throw new SandboxError(`backups.${cache}.ecsServices: no service would follow the restore: list one in ${standby}`);
+    throw new SandboxError(
+      `backups.${cache}.ecsServices: no service would be restarted after the restore: list one in ${standby}`,
+    );
   say('Setting up the templates, the Redis servers and the simulated AWS');
   const world = await startRestoreWorld({ ...setting, config });
   const application = isServed ? new DrilledApplication(world, cache) : undefined;
@@ -93,12 +95,12 @@ const startRestoreWorld = async ({ config, written, flags, onWorld }: Setting): 
   return world;
 };
 
-/** Returns when the backup was asked for. */
+/** Returns the time when the backup was requested. */
 const backUp = async ({ world, cache, home, standby, data, say }: Scene): Promise<number> => {
   say(`Storing ${counted(data.keys, 'key')} in ${cache}`);
   await withPublished(world, { cache, region: home }, (client) => fill(client, data));
   const isServerless = world.config.backups?.[cache]?.kind === 'serverless';
-  say(`Backing up ${cache} in ${home}${isServerless ? '. The run waits a minute for further files' : ''}`);
+  say(`Backing up ${cache} in ${home}${isServerless ? '. The run waits a minute for any additional files' : ''}`);
   const askedAt = world.clock.now();
   const { backup, reason } = await endOf(world, await world.startExecution(home, { cache }, names.backup));
   if (backup === undefined) throw new SandboxError(`${cache} could not be backed up: ${reason}`);
@@ -107,10 +109,10 @@ const backUp = async ({ world, cache, home, standby, data, say }: Scene): Promis
   return askedAt;
 };
 
-/** Cuts off the cache's home, restores its backup in the other Region, and compares every key. */
+/** Cuts off the cache's home Region, restores its backup in the other Region and compares every key. */
 export const loseAndRestore = async (scene: Scene): Promise<Played> => {
   const { world, cache, home, standby, data, say } = scene;
-  say(`Cutting off ${home}, and restoring ${cache} in ${standby}`);
+  say(`Cutting off ${home} and restoring ${cache} in ${standby}`);
   world.blackout(home);
   const run = await restore(scene, {});
   const checks = [{ what: 'The run restored the cache', passed: run.outcome === 'restored', details: [run.reason] }];
@@ -120,24 +122,24 @@ export const loseAndRestore = async (scene: Scene): Promise<Played> => {
     compare(client, data, world.clock.now),
   );
   const { expected, right, undead } = found;
-  const what = `${numberOf(right)} of ${numberOf(expected)} unexpired keys have the right value and time to live`;
+  const what = `${numberOf(right)} of ${numberOf(expected)} unexpired keys have the correct value and TTL`;
   checks.push({ what, passed: expected > 0 && right === expected, details: [] });
   checks.push({
-    what: 'No expired key came back',
+    what: 'No expired keys were restored',
     passed: undead === 0,
-    details: undead === 0 ? [] : [`${counted(undead, 'key')} did`],
+    details: undead === 0 ? [] : [`${counted(undead, 'expired key')} found`],
   });
   return { ...run, ...found, lost: home, checks };
 };
 
 const testRestore = async (scene: Scene): Promise<Played> => {
   const { world, cache, home, standby, say } = scene;
-  // The first publication and its copy may still be due. They must not count as changes by the test.
+  // The first publication and its copy may still be pending. They must not count as changes that the test made.
   for (const region of [home, standby]) await world.invoke(region, 'WatchCaches');
   const cluster = { region: standby, id: testClusterOf(world.config, cache) };
   say(`Testing a restore of ${cache} in ${standby}`);
   const run = await restore(scene, { test: true });
-  say(`The test has ended. MeasureBackups deletes ${cluster.id}`);
+  say(`The test has finished. MeasureBackups is deleting ${cluster.id}`);
   await world.invoke(standby, 'MeasureBackups');
   while (world.elasticache.status(cluster) === 'deleting') await wait(200);
   const since = world.history.entries.filter(
@@ -152,7 +154,7 @@ const testRestore = async (scene: Scene): Promise<Played> => {
       passed: run.measured?.isDataProven === true,
       details: [run.reason],
     },
-    { what: 'No parameter and no DNS record changed', passed: changes.length === 0, details: changes },
+    { what: 'No parameters or DNS records changed', passed: changes.length === 0, details: changes },
     { what: 'Nobody was paged', passed: !since.some(({ kind }) => kind === 'page'), details: [] },
     { what: `${cluster.id} was deleted`, passed: world.elasticache.status(cluster) === undefined, details: [] },
   ];
@@ -178,7 +180,7 @@ const endOf = async (
     : JSON.parse(output);
 };
 
-/** How long ElastiCache took to create the cluster and load its data. */
+/** Returns the time that ElastiCache took to create the cluster and load its data. */
 const createdIn = ({ history }: World, since: number): number => {
   const after = history.entries.filter(({ at }) => at >= since);
   const ordered = after.find(({ name }) => /^elasticache:Create(ReplicationGroup|ServerlessCache)$/.test(name))?.at;

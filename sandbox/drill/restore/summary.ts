@@ -4,17 +4,17 @@ import { applicationLines } from '../application/observed.ts';
 import { checkLines, timedLine } from '../summary.ts';
 import { type RestoreDrillReport, serverlessIsAssumed } from './report.ts';
 
-/** The report as people read it. Pure. */
+/** Formats the report for the terminal. Pure. */
 export const restoreSummary = (report: RestoreDrillReport): readonly Line[] => {
   const { lost, restoreMs, ownMs, measured, checks, simulated, incident, application } = report;
   return [
     '',
     `${lost === undefined ? '' : `${lost} was lost. `}${incident.verdict.headline}.`,
     timedLine(restoreMs, 'from the request to the end of the run'),
-    timedLine(ownMs, 'the same, without the time in which ElastiCache created and loaded the cluster'),
+    timedLine(ownMs, 'excluding the time that ElastiCache spent creating and loading the cluster'),
     ...(measured
       ? [
-          timedLine(measured.rtoSeconds * 1000, 'recovery time (RTO): until the cluster took a write'),
+          timedLine(measured.rtoSeconds * 1000, 'recovery time (RTO): until the cluster accepted a write'),
           timedLine(measured.rpoSeconds * 1000, 'recovery point (RPO): the age of the backup'),
         ]
       : []),
@@ -22,7 +22,7 @@ export const restoreSummary = (report: RestoreDrillReport): readonly Line[] => {
     '',
     ...checks.flatMap((check) => checkLines(check.what, check)),
     '',
-    'These delays of AWS were simulated, not measured:',
+    'These AWS delays were simulated, not measured:',
     ...simulated.map(({ what, ms }) => timedLine(ms, what)),
     ...(application ? [restartRanEarly] : []),
     ...(report.kind === 'serverless' ? [serverlessIsAssumed] : []),
