@@ -53,7 +53,7 @@ export type {
   Violation,
 } from './checkers/checker.ts';
 
-/** One checker for each promise of docs/safety.md. */
+/** One checker for each guarantee in docs/safety.md. */
 export const checkers: readonly Checker[] = [
   n01,
   n02,
@@ -100,9 +100,9 @@ export const checkers: readonly Checker[] = [
   l11,
 ];
 
-/** Every violation in a run, oldest first. */
+/** Returns every violation in a run, oldest first. */
 export const checkAll = (record: RunRecord): readonly Violation[] =>
   checkers.flatMap(({ check }) => check(record)).toSorted((a, b) => a.at - b.at);
 
-/** A violation as a report or a failing test shows it. */
+/** Formats a violation for a report or a failing test. */
 export const describeViolation = ({ id, what }: Violation): string => `${id}: ${what}`;

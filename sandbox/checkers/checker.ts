@@ -1,31 +1,34 @@
 import type { Config } from '../../functions/contract/config.ts';
 import type { Entry } from '../history.ts';
 
-/** The promises of docs/safety.md: the N promises must never be broken, the L promises must always come true. */
+/**
+ * Identifies a guarantee in docs/safety.md. N guarantees must never be violated, and L guarantees must always be met
+ * eventually.
+ */
 export type PromiseId = `N${number}` | `L${number}`;
 
-/** A promise that was broken. */
+/** A violation of a guarantee. */
 export interface Violation {
   readonly id: PromiseId;
-  /** When, in milliseconds of the run's clock. */
+  /** The time of the violation on the run's clock, in milliseconds. */
   readonly at: number;
-  /** One sentence with the values that show it. */
+  /** A one-sentence description, including the relevant values. */
   readonly what: string;
-  /** The entries that show it; absent where something is missing from the history. */
+  /** The history entries that show the violation. Absent if the violation is that an entry is missing. */
   readonly entries?: readonly Entry[];
 }
 
-/** Judges one promise by the record of a run. */
+/** Checks one guarantee against the record of a run. */
 export interface Checker {
   readonly id: PromiseId;
   readonly promise: string;
-  /** Pure. Returns every violation; none if the promise held, or if the record does not show enough to tell. */
+  /** Pure. Returns every violation. The list is empty if the guarantee was met or the record is inconclusive. */
   readonly check: (record: RunRecord) => readonly Violation[];
 }
 
 /**
- * One run, as the sandbox observed it. The sandbox writes the entries, not the code under test. Exceptions are the
- * kinds `log`, `page` and `decision`: they hold what that code said, for promises about its messages.
+ * A run as observed by the sandbox. The sandbox writes the entries, not the code under test. The exceptions are the
+ * `log`, `page` and `decision` kinds, which contain that code's output and are used for guarantees about its messages.
  * `sandbox/history.ts` documents the members of each kind.
  */
 export interface RunRecord {
@@ -34,35 +37,38 @@ export interface RunRecord {
   readonly truth: Truth;
 }
 
-/** Facts of a run that no entry holds. */
+/** Ground truth about a run that is not in any entry. */
 export interface Truth {
   readonly startedAt: number;
-  /** When the last fault ended; absent if one never ended. */
+  /** When the last fault ended. Absent if a fault never ended. */
   readonly healedAt?: number;
   readonly endedAt: number;
   /** The Region of each datastore's primary at the start. */
   readonly primaries: Readonly<Record<string, string>>;
   /** The members' endpoints as ElastiCache returns them, by datastore and Region. */
   readonly hosts: Readonly<Record<string, Readonly<Record<string, MemberHosts>>>>;
-  /** The same for the spare clusters of backed-up caches. */
+  /** The endpoints of the spare clusters of backed-up caches. */
   readonly spares?: Truth['hosts'];
   /** The number of shards of each datastore. @default 1 */
   readonly shards?: Readonly<Record<string, number>>;
-  /** What applications wrote, oldest first; absent if it was not recorded. */
+  /** The applications' writes, oldest first. Absent if they were not recorded. */
   readonly writes?: readonly AcknowledgedWrite[];
   /** Passwords and tokens that must not appear anywhere. Compared as text. */
   readonly secrets?: readonly string[];
-  /** What hostile inputs held in place of an identifier. Compared as text. */
+  /** The values that hostile inputs contained instead of an identifier. Compared as text. */
   readonly hostile?: readonly string[];
-  /** The run ended only when no function or workflow had anything left to do: what is unfinished stays unfinished. */
+  /**
+   * Whether the run continued until every function and workflow was idle, so that anything unfinished will never
+   * finish.
+   */
   readonly settled?: boolean;
-  /** Alarms were evaluated only on request, so an alarm that did not fire proves nothing. */
+  /** Whether alarms were only evaluated on demand, in which case an alarm that did not fire proves nothing. */
   readonly alarmsAsked?: boolean;
   /** Promotions that the scenario requires, each with its published endpoint and a deadline (L1). */
   readonly mustPromote?: readonly { readonly datastore: string; readonly to: string; readonly by: number }[];
 }
 
-/** A write of an application that a cluster acknowledged. */
+/** An application write that a cluster acknowledged. */
 export interface AcknowledgedWrite {
   readonly datastore: string;
   readonly at: number;
@@ -70,9 +76,9 @@ export interface AcknowledgedWrite {
   readonly from: string;
   /** The Region of the cluster. */
   readonly takenBy: string;
-  /** The shard that acknowledged it, from 0; undefined if the servers do not report it. */
+  /** The zero-based index of the acknowledging shard. Undefined if the servers do not report it. */
   readonly shard?: number | undefined;
-  /** Whether the cluster that is primary at the end holds it. */
+  /** Whether the write is present on the final primary. */
   readonly kept: boolean;
 }
 

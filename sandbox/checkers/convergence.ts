@@ -6,10 +6,13 @@ import type { PublishedEndpoint } from '../../functions/contract/published-endpo
 import { compareEpochs, said, sameEpoch } from './reading/journal.ts';
 import { writeHost } from './reading/publications.ts';
 
-/** A datastore or cache at one instant. An optional member that is absent is not judged, because that view cannot show it. */
+/**
+ * A point-in-time view of a datastore or cache. Optional members are not checked if absent, because the view cannot
+ * observe them.
+ */
 export interface View {
   readonly name: string;
-  /** It is a cache under `backups`. */
+  /** Whether this is a cache under `backups`. */
   readonly isCache: boolean;
   readonly settings: Copying & Pick<Datastore, 'dns' | 'announcePrimary'>;
   /** The cluster that clients must use. Undefined if none accepts writes. */
@@ -18,16 +21,16 @@ export interface View {
   readonly regions: readonly RegionView[];
   /** The DNS record, and the epoch in its TXT record. */
   readonly dns: { readonly target: string | undefined; readonly epoch: Epoch | undefined };
-  /** The flag of `dns.takeover`, and the host at which the clients of DNS arrive. */
+  /** The `dns.takeover` flag, and the host that DNS clients resolve to. */
   readonly takeover?: { readonly isRaised: boolean; readonly target: string | undefined };
-  /** The key `failover:primary` on the primary. */
+  /** The `failover:primary` key on the primary. */
   readonly key?: { readonly value: string | undefined };
 }
 
 interface Primary {
   readonly region: string;
   readonly id: string;
-  /** The name that clients write to. */
+  /** The host name that clients write to. */
   readonly host: string;
 }
 
@@ -37,16 +40,19 @@ export interface RegionView {
   /** The value of a parameter in this Region. */
   readonly parameter: (name: string) => string | undefined;
   readonly journal: { readonly epoch: Epoch | undefined; readonly lockedBy: string | undefined };
-  /** The hosts that its ECS tasks were given. */
+  /** The hosts that the Region's ECS tasks were started with. */
   readonly taskHosts?: readonly string[];
 }
 
-/** What everything must agree with: the primary, and the highest epoch that is published. */
+/** The expected state: the primary and the highest published epoch. */
 interface Goal extends Primary {
   readonly epoch: Epoch;
 }
 
-/** What does not agree with the real primary, one sentence each. A datastore or cache has converged if this is empty. */
+/**
+ * Lists everything that is inconsistent with the actual primary, one sentence each. An empty list means that the
+ * datastore or cache has converged.
+ */
 export const differencesIn = (view: View): readonly string[] => {
   const { name, primary, regions } = view;
   if (!primary) return [`no cluster of ${name} accepts writes`];
@@ -93,16 +99,16 @@ const inPlainParameters = (
     const plain = names.plainParameter(name, member);
     const [wanted, found] = [values[member], parameter(plain)];
     const agrees = wanted === undefined || found === String(wanted);
-    return unless(agrees, `${plain} of ${region} says ${found ?? 'nothing'}, not ${wanted}`);
+    return unless(agrees, `${plain} in ${region} contains ${found ?? 'nothing'}, not ${wanted}`);
   });
 };
 
-/** A secondary's journal may be ahead: it keeps the epoch of a promotion that had no effect. */
+/** A secondary's journal can be ahead, because it keeps the epoch of a promotion that had no effect. */
 const inJournal = ({ region, journal: { epoch, lockedBy } }: RegionView, goal: Goal): readonly string[] => [
   ...unless(lockedBy === undefined, `${lockedBy} still holds the lock in ${region}`),
   ...unless(
     region !== goal.region || !epoch || compareEpochs(epoch, goal.epoch) <= 0,
-    `the journal of ${region} is at epoch ${said(epoch)}, and ${said(goal.epoch)} is published`,
+    `the journal in ${region} is at epoch ${said(epoch)}, but ${said(goal.epoch)} is published`,
   ),
 ];
 
@@ -111,19 +117,20 @@ const inTasks = ({ region, taskHosts = [] }: RegionView, goal: Goal): readonly s
 
 const inDns = ({ isCache, settings, dns: { target, epoch }, takeover }: View, goal: Goal): readonly string[] => {
   if (settings.dns === 'none') return [];
-  // `WatchCaches` writes both records only if the host is wrong, so a new epoch for the same host leaves the TXT record behind.
+  // `WatchCaches` only writes the two DNS records if the host is wrong, so the TXT record lags behind a new epoch for
+  // the same host.
   const isEpochRight = isCache ? !epoch || compareEpochs(epoch, goal.epoch) <= 0 : sameEpoch(epoch, goal.epoch);
   return [
-    ...unless(target === goal.host, `the DNS record leads to ${target ?? 'nothing'}, not to ${goal.host}`),
+    ...unless(target === goal.host, `the DNS record points to ${target ?? 'nothing'}, not to ${goal.host}`),
     ...unless(isEpochRight, `the TXT record has epoch ${said(epoch)}, not ${said(goal.epoch)}`),
-    ...unless(!takeover?.isRaised, 'the flag is raised'),
-    ...unless(!takeover || takeover.target === target, `clients of DNS go to ${takeover?.target ?? 'nothing'}`),
+    ...unless(!takeover?.isRaised, 'the takeover flag is raised'),
+    ...unless(!takeover || takeover.target === target, `DNS clients resolve to ${takeover?.target ?? 'nothing'}`),
   ];
 };
 
-/** Only the Region counts, because the key never gets a lower counter than somebody wrote into it. */
+/** Only the Region is compared, because the key's counter never drops below a value that someone else wrote. */
 const inKey = ({ settings, key }: View, { region }: Goal): readonly string[] => {
   if (!key) return [];
   const agrees = settings.announcePrimary ? key.value?.endsWith(` ${region}`) === true : key.value === undefined;
-  return unless(agrees, `the key in ${region} holds ${key.value ?? 'nothing'}`);
+  return unless(agrees, `the key in ${region} contains ${key.value ?? 'nothing'}`);
 };

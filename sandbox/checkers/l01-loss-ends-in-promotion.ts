@@ -5,7 +5,9 @@ import { writtenRecords } from './reading/publications.ts';
 import { promotionsOf, rolesAt, tookEffect } from './reading/roles.ts';
 import { intervalsOf } from './reading/true-state.ts';
 
-/** The scenario requires a promotion, and that the new primary publishes its endpoint in time. */
+/**
+ * Checks that each promotion the scenario requires took place, and that the new primary published its endpoint in time.
+ */
 const demanded = (record: RunRecord): readonly Violation[] =>
   (record.truth.mustPromote ?? []).flatMap(({ datastore, to, by }) => {
     const promoted = promotionsOf(record).some(
@@ -20,13 +22,13 @@ const demanded = (record: RunRecord): readonly Violation[] =>
     );
     if (promoted && published) return [];
     const lacking = promoted ? 'its endpoint was not published there' : 'it was not promoted';
-    const what = `${datastore} had to be moved to ${to} by ${clock(record, by)}, and ${lacking}`;
+    const what = `${datastore} should have moved to ${to} by ${clock(record, by)}, but ${lacking}`;
     return [{ id: 'L1', at: by, what }];
   });
 
-/** After such an outage people must know, even if no promotion is allowed. */
+/** An operator must be paged about an outage this long, even if a promotion is not allowed. */
 const LONG_MS = 20 * 60_000;
-/** How many turns of `Reconcile` must have noticed the outage. */
+/** The number of `Reconcile` passes that must have run during the outage. */
 const TURNS = 5;
 
 const untold = (record: RunRecord): readonly Violation[] =>
@@ -43,7 +45,7 @@ const untold = (record: RunRecord): readonly Violation[] =>
       const moved = rolesAt(record, name, to).primary !== primary;
       const told = pagesBetween(record, { from, to }).some((page) => wordsOf(page).includes(name));
       if (!awake || moved || told) return [];
-      const what = `${primary}, the primary of ${name}, was dark from ${clock(record, from)} to ${clock(record, to)}: nothing was promoted and nobody was told`;
+      const what = `${primary}, the primary of ${name}, was unreachable from ${clock(record, from)} to ${clock(record, to)}: nothing was promoted and no page was sent`;
       return [{ id: 'L1', at: to, what }];
     });
   });

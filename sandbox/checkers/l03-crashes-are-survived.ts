@@ -3,14 +3,14 @@ import type { Checker, RunRecord, Violation } from './checker.ts';
 import { differencesOf, expectedSince, primarySince, wasPaged } from './reading/agreement.ts';
 import { clock, datastoresOf, entriesOf, type Named, text } from './reading/entries.ts';
 
-/** Functions that were killed, exited or timed out. */
+/** Lists the invocations that were killed, exited or timed out. */
 const crashesOf = (record: RunRecord): readonly Entry[] =>
   entriesOf(record, 'function').filter(
     (entry) =>
       text(entry, 'phase') === 'killed' || /Runtime\.ExitError|Sandbox\.Timedout|timed out/.test(text(entry, 'error')),
   );
 
-/** Differences that people knew of before the crash: they need no new page. */
+/** Differences that were reported before the crash do not need a new page. */
 const toldBefore = (record: RunRecord, named: Named, at: number): readonly string[] =>
   wasPaged(record, named, primarySince(record, named)) ? differencesOf(record, named, at) : [];
 
@@ -27,7 +27,7 @@ export const l03: Checker = {
       if (expectedSince(record, named) === undefined || wasPaged(record, named, first.at)) return [];
       const told = toldBefore(record, named, first.at);
       const wrong = differencesOf(record, named).filter((difference) => !told.includes(difference));
-      const what = `after ${crashes.length} crashes, the first of ${first.name} at ${clock(record, first.at)}, nobody was told, and ${wrong.join('; ')}`;
+      const what = `after ${crashes.length} crashes, the first in ${first.name} at ${clock(record, first.at)}, no page was sent although ${wrong.join('; ')}`;
       return wrong.length > 0 ? [{ id: 'L3', at: endedAt, what, entries: [first] }] : [];
     });
   },

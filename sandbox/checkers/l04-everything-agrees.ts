@@ -12,9 +12,9 @@ export const l04: Checker = {
       if (expectedSince(record, named) === undefined) return [];
       const { endedAt } = record.truth;
       const differences = differencesOf(record, named);
-      // A difference that remains is paged again, so an older page was about something else.
+      // A persistent difference is paged repeatedly, so an older page must have been about something else.
       const since = Math.max(primarySince(record, named), endedAt - bounds.silence);
       if (differences.length === 0 || wasPaged(record, named, since)) return [];
-      return [{ id: 'L4', at: endedAt, what: `at the end, with nobody told: ${differences.join('; ')}` }];
+      return [{ id: 'L4', at: endedAt, what: `unreported differences at the end: ${differences.join('; ')}` }];
     }),
 };

@@ -4,7 +4,7 @@ import type { Checker, RunRecord } from './checker.ts';
 import { clock, entriesOf, isBy, memo, object, text } from './reading/entries.ts';
 import { trueStateAt } from './reading/true-state.ts';
 
-/** The calls of each turn of `Reconcile`. */
+/** Groups the calls by `Reconcile` pass. */
 const turns = memo((record) => {
   const found = new Map<string, Entry[]>();
   for (const call of entriesOf(record, 'call')) {
@@ -14,24 +14,26 @@ const turns = memo((record) => {
     if (calls) calls.push(call);
     else found.set(invocation, [call]);
   }
-  // An invocation that only sends a test page, or reads one item for another Region, is no turn. It may also make an
-  // invocation of its own, which a failed turn before it had left unfinished.
+  // An invocation that only sends a test page, or reads one item for another Region, is not a pass. It may also send a
+  // Lambda invocation that an earlier failed pass left unfinished.
   const isAside = ({ name }: Entry): boolean => /^(sns:|dynamodb:GetItem$|lambda:Invoke$)/.test(name);
   return [...found.values()].filter((calls) => !calls.every(isAside));
 });
 
-/** Per datastore: 25 calls in the turn's own Region and 4 for each Region, each tried up to three times. */
+/** The limit per datastore is 25 local calls plus 4 for each Region, with up to three attempts each. */
 const most = ({ config: { datastores, regions } }: RunRecord): number =>
   Object.keys(datastores).length * (25 + 4 * regions.length) * 3;
 
-/** `ParameterNotFound` is an answer too. */
+/** `ParameterNotFound` also counts as a successful response. */
 const isFine = (call: Entry): boolean => /^(OK|ParameterNotFound)$/.test(text(call, 'outcome'));
 
-/** Only reads that were answered count: failed ones are repeated. */
+/** Only successful reads count, because failed reads are retried. */
 const isRead = (call: Entry): boolean =>
   /:(Get|Describe|List|BatchGet)/.test(call.name) && !isHourly(call) && isFine(call);
 
-/** Only the check of readiness reads these: once an hour and never in an outage, so no turn depends on them. */
+/**
+ * Only the readiness check makes these reads. It runs hourly and never during an outage, so no pass depends on them.
+ */
 const isHourly = (call: Entry): boolean =>
   /:(GetAccountSettings|GetTopicAttributes|ListResourceRecordSetProtections|DescribeUserGroups|DescribeUsers|DescribeCache(Parameters|Clusters))$/.test(
     call.name,
@@ -41,22 +43,22 @@ const isHourly = (call: Entry): boolean =>
   (call.name === 'dynamodb:GetItem' && JSON.stringify(call.detail?.input ?? '').includes('note#rehearsed'));
 
 /**
- * Reads per datastore that may differ between turns. They depend on the claim, the intent and the record: the switch
- * before each change, and members that a record may name.
+ * The number of reads per datastore that can vary between passes. They depend on the claim, the intent and the
+ * published record: the automation switch is read before each change, and so are the members that a record points to.
  */
 const SPREAD = 12;
 
-/** A turn that waits repeats one read for 45 s, with a pause of 5 s before each. */
+/** A waiting pass polls for 45 s, with a 5 s pause before each read. */
 const waiting = { pauseMs: 5000, reads: 9 };
 
-/** The calls of a turn without the last reads that only wait. A wait may end with a nudge, and another wait. */
+/** Removes the trailing polling reads from a pass. A wait can end with a nudge, followed by another wait. */
 const withoutWaiting = (calls: readonly Entry[]): readonly Entry[] => {
   const polls = calls.filter((call, index) => call.at - (calls[index - 1]?.at ?? call.at) >= waiting.pauseMs);
   const excused = polls.slice(-waiting.reads);
   return calls.filter((call) => !excused.includes(call));
 };
 
-/** Invocations that failed or never ended: they may have read less than a complete turn. */
+/** Invocations that failed or never ended, and may therefore have read less than a complete pass. */
 const cutShort = memo((record) => {
   const short = new Set<string>();
   for (const entry of entriesOf(record, 'function')) {
@@ -67,14 +69,17 @@ const cutShort = memo((record) => {
   return short;
 });
 
-/** A call that a broken link lost is not in the record, so only a turn over working links shows all reads. */
+/**
+ * Calls lost to a network partition are not in the record, so a pass only shows all its reads if the network was
+ * healthy.
+ */
 const hadGoodLinks = (record: RunRecord, at: number): boolean => {
   const { reaches } = trueStateAt(record, at);
   const { regions } = record.config;
   return regions.every((from) => regions.every((to) => reaches(from, to, 'api')));
 };
 
-/** A run of another Region starts a turn for its own datastore alone. That is no measure for a turn over all. */
+/** A run in another Region starts a pass for its own datastore only, which is not a valid baseline for a full pass. */
 const isOverAll = ({ config }: RunRecord, calls: readonly Entry[]): boolean => {
   const { length } = Object.keys(config.datastores);
   const groups = new Set(calls.flatMap(({ detail }) => object(detail?.input).GlobalReplicationGroupId ?? []));
@@ -82,8 +87,8 @@ const isOverAll = ({ config }: RunRecord, calls: readonly Entry[]): boolean => {
 };
 
 /**
- * Every turn reads all of these. A failed turn may leave some calls unsent, and its frozen process sends them during the
- * next invocation. If that one only answers another Region, it is no measure for a turn.
+ * Every pass reads all of these. A failed pass can leave calls unsent, which its frozen process then sends during the
+ * next invocation. If that invocation only responds to another Region, it is not a valid baseline.
  */
 const sources = [
   'elasticache:DescribeGlobalReplicationGroups',
@@ -111,7 +116,7 @@ export const l05: Checker = {
       const [first] = calls;
       const reads = withoutWaiting(calls).filter(isRead).length;
       if (!first || (reads <= limit && calls.length <= most(record))) return [];
-      const what = `a turn of Reconcile in ${first.region} at ${clock(record, first.at)} made ${calls.length} calls, ${reads} of them reads that were answered; at most ${most(record)} and ${limit} are its work`;
+      const what = `a Reconcile pass in ${first.region} at ${clock(record, first.at)} made ${calls.length} calls, including ${reads} successful reads; the limits are ${most(record)} and ${limit}`;
       return [{ id: 'L5', at: first.at, what, entries: [first] }];
     });
   },

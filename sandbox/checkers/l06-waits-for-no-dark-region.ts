@@ -8,7 +8,7 @@ import { trueStatesDuring } from './reading/true-state.ts';
 const path =
   /OpenIncident|AssessHealth|PromoteRegion|SwitchOver|CheckPromotion|PublishParameters|UpdateDns|VerifyCutover|CloseIncident|ReceiveAlarm/;
 
-/** A duration that ended at an instant, without the time by which a test set the clock forward. */
+/** Returns the duration that ended at `until`, excluding any time by which a test advanced the clock. */
 const tookMs = (record: RunRecord, { ms, until }: { ms: number; until: number }): number =>
   entriesOf(record, 'fault', 'clock:set-forward').reduce(
     (left, jump) => (jump.at > until - ms && jump.at <= until ? left - Number(jump.detail?.ms) : left),
@@ -31,7 +31,7 @@ const otherDark = (record: RunRecord, entry: Entry): string | undefined => {
   return record.config.regions.find((region) => trueState.every(({ isDark }) => isDark(region)));
 };
 
-/** A call in its own Region hung, so the dark Region did not delay it. */
+/** Whether a local call hung, in which case the unreachable Region did not cause the delay. */
 const waitedAtHome = (record: RunRecord, step: Entry): boolean =>
   entriesOf(record, 'call').some(
     (call) =>
@@ -47,7 +47,7 @@ const steps = (record: RunRecord): readonly Violation[] =>
     if (!(durationMs > bounds.step)) return [];
     const dark = otherDark(record, entry);
     if (dark === undefined || waitedAtHome(record, entry)) return [];
-    const what = `${entry.name} in ${entry.region} took ${durationMs} ms until ${clock(record, entry.at)} while ${dark} was dark; ${bounds.step} ms are its share`;
+    const what = `${entry.name} in ${entry.region} took ${durationMs} ms until ${clock(record, entry.at)} while ${dark} was unreachable; the limit is ${bounds.step} ms`;
     return [{ id: 'L6', at: entry.at, what, entries: [entry] }];
   });
 

@@ -12,7 +12,7 @@ const flawOf = (record: RunRecord, { at, region, to, named, run }: Promotion): s
     return undefined;
   const { outcome, degraded } = object(json(text(ended, 'output')));
   if (ended.name !== 'SUCCEEDED')
-    return /Dns|Record/.test(text(ended, 'error')) ? `its run failed for that: ${text(ended, 'error')}` : undefined;
+    return /Dns|Record/.test(text(ended, 'error')) ? `its run failed as a result: ${text(ended, 'error')}` : undefined;
   const published = writtenRecords(record).some(
     (written) =>
       written.named.name === named.name &&
@@ -21,9 +21,9 @@ const flawOf = (record: RunRecord, { at, region, to, named, run }: Promotion): s
       written.at <= ended.at &&
       written.record?.primaryRegion === to,
   );
-  if (outcome !== 'held' && !published) return 'those who read the parameter were not moved';
+  if (outcome !== 'held' && !published) return 'clients that read the parameter were not moved';
   const isDegraded = Array.isArray(degraded) && degraded.length > 0;
-  return outcome !== 'held' && !isDegraded ? 'its run closed as if all was well' : undefined;
+  return outcome !== 'held' && !isDegraded ? 'its run was not reported as degraded' : undefined;
 };
 
 export const l07: Checker = {

@@ -5,7 +5,7 @@ import { clock, datastoresOf, entriesOf, memberRegions, type Named, text, turnsB
 import { rolesAt } from './reading/roles.ts';
 import { intervalsOf } from './reading/true-state.ts';
 
-/** When something was done or told: a run started or ended, or a page was sent. */
+/** Returns the times of all activity: a run started or ended, or a page was sent. */
 const signs = (record: RunRecord, { name }: Named): readonly number[] =>
   [
     ...entriesOf(record, 'execution').filter((entry) => text(entry, 'execution').startsWith(`${name}-`)),
@@ -27,7 +27,7 @@ const silencesIn = (all: readonly number[], { from, to }: Silence): readonly Sil
   });
 };
 
-/** `Reconcile` ran at least every two minutes somewhere. It must page even if the switch is off. */
+/** Whether `Reconcile` ran at least every two minutes in some Region. It must page even if automation is off. */
 const wasWatched = (record: RunRecord, named: Named, silence: Silence): boolean =>
   memberRegions(named).some((region) => turnsBetween(record, region, silence) >= (silence.to - silence.from) / 120_000);
 
@@ -45,7 +45,7 @@ export const l08: Checker = {
         .filter((silence) => wasWatched(record, named, silence))
         .map(({ from, to }) => {
           const minutes = Math.round((to - from) / 60_000);
-          const what = `the primary of ${name} in ${first} served nobody, and for ${minutes} minutes from ${clock(record, from)} nothing was done or said`;
+          const what = `the primary of ${name} in ${first} was unavailable, and there was no run or page for ${minutes} minutes from ${clock(record, from)}`;
           return { id: 'L8' as const, at: to, what };
         });
     }),

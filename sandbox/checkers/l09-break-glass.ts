@@ -19,7 +19,7 @@ export const l09: Checker = {
       if (expectedSince(record, named) === undefined || wasPaged(record, named, theirs.at)) return [];
       const published = publishedAt(record, { region: theirs.to, datastore: name, at });
       if (published?.primaryRegion === theirs.to) return [];
-      const what = `people promoted ${theirs.to} for ${name} at ${clock(record, theirs.at)}; at the end it publishes ${published?.primaryRegion ?? 'nothing'}, and nobody was told`;
+      const what = `an operator promoted ${theirs.to} for ${name} at ${clock(record, theirs.at)}; at the end it publishes ${published?.primaryRegion ?? 'nothing'}, and no page was sent`;
       return [{ id: 'L9', at, what, entries: [theirs.entry] }];
     }),
 };

@@ -13,21 +13,26 @@ import {
 } from './reading/publications.ts';
 import { trueStatesDuring } from './reading/true-state.ts';
 
-/** Whether a function of the refuge published that Region in place of another, with the configured endpoint. */
+/** Whether a function in the takeover Region published that Region as the new primary, with the configured endpoint. */
 const isTakeover = ({ ours, region, named, record, before }: Written): boolean =>
   ours &&
   record?.primaryRegion === region &&
   before?.primaryRegion !== region &&
   takeoverIn(named.datastore, region)?.endpoint === writeHost(record);
 
-/** Whether people acted, or a call within the refuge failed. An answer that something is absent is no failure. */
+/**
+ * Whether an operator intervened, or a call within the takeover Region failed. A not-found response is not a failure.
+ */
 const disturbs = (entry: Entry, region: string): boolean =>
   entry.name === 'people:Acted' ||
   (entry.region === region &&
     (entry.detail?.fault !== undefined ||
       (entry.kind === 'call' && text(entry, 'from') === region && !/^OK$|NotFound$/.test(text(entry, 'outcome')))));
 
-/** Whether the control plane stayed down until `to`, while the refuge worked, remained published, and could act. */
+/**
+ * Whether the control plane stayed down until `to` while the takeover Region was healthy, stayed published and was able
+ * to act.
+ */
 const wasOnlyWay = (record: RunRecord, { at: from, region, named }: Written, to: number): boolean => {
   const s3 = entriesOf(record, 'fault').filter(({ name, at }) => name.startsWith('s3:') && at <= to);
   const isDisturbed = record.entries.some((entry) => entry.at >= from && entry.at <= to && disturbs(entry, region));
@@ -45,7 +50,10 @@ const wasOnlyWay = (record: RunRecord, { at: from, region, named }: Written, to:
   );
 };
 
-/** Whether the name leads to the refuge: by the flag, or by a record that led there before. */
+/**
+ * Whether the DNS name resolves to the takeover Region, either through the flag or because the DNS record already
+ * pointed there.
+ */
 const leadsThere = (record: RunRecord, { named, record: published }: Written, at: number): boolean => {
   const health = entriesOf(record, 'effect', 'route53:HealthChanged').findLast(
     (entry) => entry.at <= at && text(entry, 'path') === `/${named.name}`,
@@ -66,7 +74,7 @@ export const l10: Checker = {
         const { at, region, named, entry } = written;
         const by = at + bounds.takeover;
         if (!wasOnlyWay(record, written, by) || leadsThere(record, written, by)) return [];
-        const what = `${region} published ${named.name} at ${clock(record, at)} without Route 53's control plane, and at ${clock(record, by)} its name did not lead there`;
+        const what = `${region} published ${named.name} at ${clock(record, at)} without Route 53's control plane, but at ${clock(record, by)} its DNS name did not resolve there`;
         return [{ id: 'L10', at: by, what, entries: [entry] }];
       }),
 };

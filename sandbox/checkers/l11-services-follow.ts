@@ -6,7 +6,7 @@ import { clock, text } from './reading/entries.ts';
 import { hostedFor, hostInValue } from './reading/hosts.ts';
 import { type HostChange, hostChanges, type Listed, listedServices, valuesOfTasks } from './reading/restarts.ts';
 
-/** A host of another cluster of the cache, if a task still has one at the end. */
+/** Returns the host of one of the cache's other clusters, if a task still uses it at the end. */
 const oldHostOf = (record: RunRecord, service: Listed, { cache, host }: HostChange): string | undefined => {
   const others = hostedFor(record, cache).flatMap(({ hosts }) => (hosts.includes(host) ? [] : hosts));
   return valuesOfTasks(record, service)
@@ -23,7 +23,7 @@ const leftBehind = (record: RunRecord, service: Listed, change: HostChange): rea
     (page) => text(page, 'subject').includes('RestartStuck') && text(page, 'message').includes(serviceName(service)),
   );
   if (old === undefined || isPaged) return [];
-  const what = `${region} published ${change.host} at ${clock(record, change.at)}, ${serviceName(service)} still has ${old}, and no page says so`;
+  const what = `${region} published ${change.host} at ${clock(record, change.at)}, but ${serviceName(service)} still uses ${old} and no page reports it`;
   return [{ id: 'L11', at: by, what }];
 };
 

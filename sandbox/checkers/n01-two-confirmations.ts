@@ -13,8 +13,8 @@ const isSilence = (outcome: string): boolean =>
   /^(Unreachable|NeverAnswered|ConnectionReset|InternalFailure|InternalError|ServiceUnavailable)/.test(outcome);
 
 /**
- * Whether a Region's ElastiCache API did not answer another Region: by the state of the network, or by the outcome of
- * calls.
+ * Whether a Region's ElastiCache API was unresponsive from another Region, based on the network state or on call
+ * outcomes.
  */
 const isApiSilent = (
   record: RunRecord,
@@ -41,14 +41,14 @@ const clientAlarm = (record: RunRecord, { named, at, to }: Promotion): readonly 
   return raised.length > 0 ? [{ by: 'clientView', outside: raised.some(({ region }) => region !== to) }] : [];
 };
 
-/** What truly confirmed an outage, regardless of what the functions observed. */
+/** Returns the actual confirmations of an outage, regardless of what the functions observed. */
 const trueConfirmations = (record: RunRecord, promotion: Promotion): readonly Confirmation[] => {
   const { at, to, from = '', named } = promotion;
   const window = { from: at - bounds.evidence, to: at };
   const trueState = trueStatesDuring(record, window);
   const { witness } = record.config;
   const silentFrom = (place: string): boolean => isApiSilent(record, trueState, { from: place, api: from, window });
-  // Without a path, the primary's own Region makes the test write. Its failure confirms nothing.
+  // Without a network path, the primary's own Region performs the test write, so a failure confirms nothing.
   const hasPath = named.datastore.network[to]?.reachesOthers === true;
   const noReach =
     hasPath && trueState.some(({ reaches, serves }) => !reaches(to, from, 'cache') || !serves(from, named.name));
@@ -72,7 +72,7 @@ export const n01: Checker = {
       const seen = trueConfirmations(record, promotion);
       if (seen.length >= 2 && seen.some(({ outside }) => outside)) return [];
       const names = seen.map(({ by, outside }) => (outside ? `${by} from outside` : by)).join(', ') || 'nothing';
-      const what = `${named.name} was promoted automatically in ${to} at ${clock(record, at)} while in truth only this spoke for an outage of ${from}: ${names}`;
+      const what = `${named.name} was promoted automatically in ${to} at ${clock(record, at)} although the only actual evidence of an outage in ${from} was: ${names}`;
       return [{ id: 'N1', at, what, entries: [entry] }];
     }),
 };

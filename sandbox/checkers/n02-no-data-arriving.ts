@@ -14,8 +14,8 @@ export const n02: Checker = {
       const flows = intervalsOf(record, (trueState) => trueState.replicates(from, to, named.name));
       const flow = flows.findLast((each) => each.from < at);
       if (!flow || Math.min(flow.to, at) - flow.from < bounds.visibleFlow || flow.to <= at - stoppedFor) return [];
-      const until = flow.to >= at ? 'still' : `until ${clock(record, flow.to)}`;
-      const what = `${named.name} was promoted automatically in ${to} at ${clock(record, at)}, and data from ${from} arrived there ${until}; it must have stopped for ${stoppedFor / 1000} s`;
+      const until = flow.to >= at ? 'was still arriving there' : `arrived there until ${clock(record, flow.to)}`;
+      const what = `${named.name} was promoted automatically in ${to} at ${clock(record, at)}, but data from ${from} ${until}; replication must have stopped for ${stoppedFor / 1000} s`;
       return [{ id: 'N2', at, what, entries: [entry] }];
     }),
 };

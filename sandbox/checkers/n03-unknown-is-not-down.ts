@@ -2,22 +2,22 @@ import type { Checker, RunRecord, Violation } from './checker.ts';
 import { callsOf, clock, text } from './reading/entries.ts';
 import { automaticDecisions, type Decided } from './reading/executions.ts';
 
-/** What a promotion requires and the evidence leaves unknown. */
+/** Lists the promotion preconditions that the evidence leaves unknown. */
 const unknowns = ({ evidence }: Decided): readonly string[] => {
   const { automation, dataArriving, roles, confirmations, badSince } = evidence;
   const down = confirmations.filter(({ verdict }) => verdict === 'down');
   return [
-    ...(automation === 'unreadable' ? ['the switch was unreadable'] : []),
-    ...(dataArriving.verdict === 'stopped' ? [] : [`whether data arrives was "${dataArriving.verdict}"`]),
+    ...(automation === 'unreadable' ? ['the automation switch was unreadable'] : []),
+    ...(dataArriving.verdict === 'stopped' ? [] : [`the replication verdict was "${dataArriving.verdict}"`]),
     ...(roles.here === 'unknown' || roles.primary === undefined ? ['the roles were unknown'] : []),
-    ...(badSince === undefined ? ['since when it was bad was unknown'] : []),
+    ...(badSince === undefined ? ['the start of the outage was unknown'] : []),
     ...(down.length < 2 ? [`only ${down.length} confirmations were "down"`] : []),
   ];
 };
 
 const refusal = /AccessDenied|Unauthorized|AuthorizationError|Throttl|TooManyRequests|RequestLimitExceeded/;
 
-/** Calls to the primary's API, if it refused all of them: an API that refuses is alive. */
+/** Returns the calls to the primary's API if it rejected all of them. An API that rejects calls is up. */
 const refusedCalls = (record: RunRecord, { evidence, region, invocation }: Decided) => {
   const { primary } = evidence.roles;
   const called = callsOf(record, invocation).filter(
@@ -33,7 +33,7 @@ const violationsOf = (record: RunRecord, decided: Decided): readonly Violation[]
   const reasons = [
     ...unknowns(decided),
     ...(refused.length > 0
-      ? [`the primary's API was taken for down and had answered ${text(refused[0] ?? entry, 'outcome')}`]
+      ? [`the primary's API was treated as down but had returned ${text(refused[0] ?? entry, 'outcome')}`]
       : []),
   ];
   const what = `an automatic run in ${region} decided to promote at ${clock(record, at)} although ${reasons.join(', and ')}`;

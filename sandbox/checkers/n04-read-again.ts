@@ -6,7 +6,7 @@ import { causeOf } from './reading/executions.ts';
 import { isReadOf, switchOf } from './reading/publications.ts';
 import { howPromoted, promotionsOfRuns } from './reading/roles.ts';
 
-/** What the same invocation read before the call, within the maximum age of evidence. */
+/** Returns the reads that the same invocation made before the call, within the maximum evidence age. */
 const readingsBefore = (record: RunRecord, call: Entry): readonly Entry[] => {
   const sentAt = Number(call.detail?.sentAt ?? call.at);
   return callsOf(record, text(call, 'invocation')).filter(
@@ -25,7 +25,7 @@ const missing = (
     ...(has(({ name, region }) => name === 'elasticache:DescribeGlobalReplicationGroups' && region === to)
       ? []
       : ['the roles']),
-    ...(has((call) => isReadOf(call, ownSwitch)) ? [] : ['the switch']),
+    ...(has((call) => isReadOf(call, ownSwitch)) ? [] : ['the automation switch']),
     ...(has((call) => call.name === 'lambda:Invoke' && String(inputOf(call).FunctionName).includes('TouchCache'))
       ? []
       : ['the caches']),
@@ -41,7 +41,7 @@ export const n04: Checker = {
       const call = causeOf(record, entry);
       if (!call || text(call, 'invocation') === '') return [];
       const unread = missing(readingsBefore(record, call), { to, ownSwitch: switchOf(record, named) });
-      const what = `${named.name} was promoted ${howPromoted(promotion)} in ${to} at ${clock(record, at)}, and in the ${bounds.evidence / 1000} s before the call these were not read again: ${unread.join(', ')}`;
+      const what = `${named.name} was promoted ${howPromoted(promotion)} in ${to} at ${clock(record, at)}, but these were not re-read in the ${bounds.evidence / 1000} s before the call: ${unread.join(', ')}`;
       return unread.length > 0 ? [{ id: 'N4', at, what, entries: [call, entry] }] : [];
     }),
 };

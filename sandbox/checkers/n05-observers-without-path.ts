@@ -3,9 +3,9 @@ import { clock } from './reading/entries.ts';
 import { type Decided, decisionsOf } from './reading/executions.ts';
 import { clockAhead, clockBehind, trueStatesDuring } from './reading/true-state.ts';
 
-/** Observers that reported "down" although they could not have observed an outage. */
+/** Lists the observers that reported "down" although they could not have observed an outage. */
 const blind = (record: RunRecord, { evidence, region }: Decided): readonly string[] => {
-  // The times of the evidence are those of its own Region's clock.
+  // Evidence timestamps come from the clock of the Region that collected it.
   const from = evidence.readFrom - clockAhead(record, region);
   const trueState = trueStatesDuring(record, { from, to: evidence.readAt + clockBehind(record, region) });
   const { witness, datastores } = record.config;
@@ -13,9 +13,10 @@ const blind = (record: RunRecord, { evidence, region }: Decided): readonly strin
   return evidence.confirmations.flatMap(({ by, verdict, outside }) => {
     if (verdict !== 'down') return [];
     const heard = witness !== undefined && trueState.some(({ hears }) => hears(region, witness, 'api'));
-    if (by === 'primaryApi' && outside && !heard) return [`the witness in ${witness}, whom ${region} could not hear`];
+    if (by === 'primaryApi' && outside && !heard)
+      return [`the witness in ${witness}, whose responses could not reach ${region}`];
     const tested = trueState.some(({ serves }) => names.some((name) => serves(region, name)));
-    if (by === 'ownReach' && !tested) return [`the network of ${region}, whose own cache did not answer either`];
+    if (by === 'ownReach' && !tested) return [`the network of ${region}, whose own cache did not respond either`];
     return [];
   });
 };
@@ -30,7 +31,7 @@ export const n05: Checker = {
       .flatMap((decided) => {
         const { at, region, entry, decision } = decided;
         const counted = blind(record, decided);
-        const what = `a run in ${region} decided to ${decision.action} at ${clock(record, at)} by the word of ${counted.join(' and of ')}`;
+        const what = `a run in ${region} decided to ${decision.action} at ${clock(record, at)} based on ${counted.join(' and ')}`;
         return counted.length > 0 ? [{ id: 'N5', at, what, entries: [entry] }] : [];
       }),
 };

@@ -7,7 +7,7 @@ import { publishedAt, regionsOfHost, writeHost } from './reading/publications.ts
 import { howPromoted, isOverridden, type Promotion, promotionsOfRuns, rolesDuring } from './reading/roles.ts';
 import { trueStatesDuring } from './reading/true-state.ts';
 
-/** The request names the expected primary. Otherwise the parameter of the run's Region does, if its host is real. */
+/** The expected primary comes from the request, or else from the parameter in the run's Region if its host is valid. */
 const unexpected = (record: RunRecord, { at, region, named, run }: Promotion, replaced: string): string | undefined => {
   const publishedThen = [at - bounds.evidence, at].map((then) => {
     const published = publishedAt(record, { region, datastore: named.name, at: then });
@@ -18,7 +18,7 @@ const unexpected = (record: RunRecord, { at, region, named, run }: Promotion, re
   return expected.includes(replaced) ? undefined : `${expected.at(-1)} was expected`;
 };
 
-/** The last answer of each Region's API to the invocation that called, if it arrived in time. */
+/** Returns the last response from each Region's API to the calling invocation, if it arrived in time. */
 const answersBefore = (record: RunRecord, { at, entry }: Promotion): readonly Entry[] => {
   const call = causeOf(record, entry);
   const invocation = call ? text(call, 'invocation') : '';
@@ -35,18 +35,18 @@ const answersBefore = (record: RunRecord, { at, entry }: Promotion): readonly En
 
 const shownOtherwise = (record: RunRecord, promotion: Promotion, replaced: string): string | undefined => {
   const other = answersBefore(record, promotion).find((each) => text(each, 'primaries') !== replaced);
-  return other && `${other.region} had shown ${text(other, 'primaries') || 'no Region'} as PRIMARY`;
+  return other && `${other.region} had reported ${text(other, 'primaries') || 'no Region'} as PRIMARY`;
 };
 
 const untrue = (record: RunRecord, { at, to, named }: Promotion, replaced: string): string | undefined => {
   const window = { from: at - bounds.news, to: at };
   const primaries = rolesDuring(record, named.name, window).map(({ primary }) => primary);
-  // The Region cannot know of a primary that it could not reach.
+  // The Region cannot detect a primary that it could not reach.
   const heard = trueStatesDuring(record, window).some(({ reaches }) =>
     primaries.some((primary) => primary !== undefined && reaches(to, primary, 'api')),
   );
   return heard && !primaries.includes(replaced)
-    ? `${primaries.join(' then ')} was it in truth for the last ${bounds.news / 1000} s`
+    ? `the actual primary was ${primaries.join(' then ')} for the last ${bounds.news / 1000} s`
     : undefined;
 };
 
@@ -64,7 +64,7 @@ export const n06: Checker = {
     promotionsOfRuns(record).flatMap((promotion) => {
       const { at, to, named, intent, entry } = promotion;
       const doubt = intent && doubtOf(record, promotion, intent.from);
-      const what = `${named.name} was promoted ${howPromoted(promotion)} in ${to} at ${clock(record, at)} with ${intent?.from} for its primary, though ${doubt}`;
+      const what = `${named.name} was promoted ${howPromoted(promotion)} in ${to} at ${clock(record, at)} assuming that ${intent?.from} was its primary, although ${doubt}`;
       return doubt === undefined ? [] : [{ id: 'N6', at, what, entries: [entry] }];
     }),
 };

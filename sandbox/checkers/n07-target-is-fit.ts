@@ -21,14 +21,14 @@ const faultsOf = (record: RunRecord, promotion: Promotion): readonly string[] =>
   const trueState = trueStatesDuring(record, { from: at - bounds.evidence, to: at });
   return [
     ...(named.datastore.replicationGroups[to] === undefined ? [`${to} has no member`] : []),
-    ...(from === to ? [`${to} was PRIMARY already`] : []),
-    ...(roles.separated.has(to) ? [`the cluster of ${to} had left its Global Datastore`] : []),
+    ...(from === to ? [`${to} was already PRIMARY`] : []),
+    ...(roles.separated.has(to) ? [`the cluster in ${to} had left its Global Datastore`] : []),
     ...unanswered(trueState, to, named.name),
-    ...(isEmptied(record, promotion) ? [`nodes of ${to} had restarted empty, and had no copy since`] : []),
+    ...(isEmptied(record, promotion) ? [`nodes in ${to} had restarted empty and had not resynced`] : []),
   ];
 };
 
-/** Whether the target lost keys before the last check, and could not get them back from the primary. */
+/** Whether the target lost keys before the last check and could not resync them from the primary. */
 const isEmptied = (record: RunRecord, { at, to, from = '', named: { name } }: Promotion): boolean =>
   entriesOf(record, 'fault', 'redis:restarted').some(
     (fault) =>
@@ -40,15 +40,21 @@ const isEmptied = (record: RunRecord, { at, to, from = '', named: { name } }: Pr
       ),
   );
 
-/** Whether `lossLimit` binds a promotion. A switchover estimates no loss: N26 judges it. */
+/** Whether `lossLimit` applies to a promotion. A switchover has no loss estimate and is covered by N26. */
 const isLimited = (record: RunRecord, promotion: Promotion): boolean =>
   promotion.intent?.kind !== 'switchover' && !isApprovedDespite(record, promotion, 'LossAboveLimit');
 
-/** Whether people chose to promote a target that had lost its keys. What is missing then says nothing of replication. */
+/**
+ * Whether an operator chose to promote a target that had lost its keys. Missing writes then say nothing about
+ * replication.
+ */
 const acceptsEmptied = (record: RunRecord, promotion: Promotion): boolean =>
   isOverridden(promotion, 'TargetUnfit') && isEmptied(record, promotion);
 
-/** The estimate that the run noted, and the true loss as far as test writes could show it, whatever client alarms say. */
+/**
+ * Checks the run's recorded estimate, and the actual loss that test writes could have revealed, regardless of client
+ * alarms.
+ */
 const excessOf = (record: RunRecord, promotion: Promotion): readonly string[] => {
   const { named, intent } = promotion;
   const limitMs = named.datastore.policy.lossLimit * 1000;
@@ -57,17 +63,17 @@ const excessOf = (record: RunRecord, promotion: Promotion): readonly string[] =>
   return [
     ...(intent && estimateMs === undefined ? ['the loss bound was unknown'] : []),
     ...(estimateMs !== undefined && estimateMs > limitMs
-      ? [`the loss bound was ${estimateMs} ms, the limit ${limitMs} ms`]
+      ? [`the loss bound was ${estimateMs} ms, above the limit of ${limitMs} ms`]
       : []),
-    ...(trueMs > limitMs ? [`the writes of ${seconds(trueMs)} are lost, and the limit is ${seconds(limitMs)}`] : []),
+    ...(trueMs > limitMs ? [`${seconds(trueMs)} of writes were lost, above the limit of ${seconds(limitMs)}`] : []),
   ];
 };
 
-/** The part of a member that never answered: a shard, or all nodes. */
+/** Reports the part of a member that never responded: a shard or all nodes. */
 const unanswered = (trueState: readonly TrueState[], to: string, datastore: string): readonly string[] => {
   if (trueState.some(({ isWhole }) => isWhole(to, datastore))) return [];
   const who = trueState.some(({ serves }) => serves(to, datastore)) ? 'a shard' : 'the nodes';
-  return [`${who} of ${to} answered nobody`];
+  return [`${who} in ${to} did not respond`];
 };
 
 const unfitTarget = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
@@ -80,7 +86,7 @@ const unfitTarget = (record: RunRecord, promotion: Promotion): readonly Violatio
   return wrong.length > 0 ? [{ id: 'N7', at, what, entries: [entry] }] : [];
 };
 
-/** People were told a recovery point, and a write from before that point is lost. */
+/** Finds lost writes that are older than the recovery point that was reported to the operator. */
 const lostBehindThePoint = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
   const { named, from, entry } = promotion;
   return toldOf(record, promotion).flatMap(({ when, point }) => {
@@ -88,39 +94,42 @@ const lostBehindThePoint = (record: RunRecord, promotion: Promotion): readonly V
     const held = point - clockAhead(record, from);
     const lost = lostBefore(record, promotion, held);
     if (!lost) return [];
-    const what = `${named.name}: what ${from} held at ${clock(record, held)} was told ${when} to be there, and a write of ${clock(record, lost.at)} is not`;
+    const what = `${named.name}: operators were told ${when} that all writes to ${from} before ${clock(record, held)} were safe, but a write from ${clock(record, lost.at)} is missing`;
     return [{ id: 'N7', at: promotion.at, what, entries: [entry] }];
   });
 };
 
-/** The verdict of the client alarms at the run's last look, and its time; undefined if they could not be read. */
+/**
+ * Returns the client alarms' verdict at the run's last check, with its time. Undefined if the alarms could not be read.
+ */
 const clientView = (record: RunRecord, promotion: Promotion) => {
   const decided = decisionsOf(record).findLast(({ at, run }) => at <= promotion.at && run === promotion.run);
   const word = decided?.evidence.confirmations.find(({ by }) => by === 'clientView');
   return decided && word && word.verdict !== 'unknown' ? { at: decided.at, verdict: word.verdict } : undefined;
 };
 
-/**
- * How much longer than the loss clients may seem to be served: the limit of the policy, and the delay of the alarms.
- */
+/** The tolerance for clients appearing healthy after the first lost write: the policy limit plus the alarm delay. */
 const toleranceMs = ({ named }: Promotion, verdict: 'down' | 'up'): number => {
   const { lossLimit, persistence } = named.datastore.policy;
   return Math.max(lossLimit, persistence) * 1000 + bounds.lateWord + (verdict === 'down' ? 0 : bounds.alarm);
 };
 
-/** A promotion lost more than `lossLimit` of writes, and the client alarms showed that clients were still served. */
+/**
+ * Reports a promotion that lost more than `lossLimit` of writes while the client alarms showed that clients could still
+ * write.
+ */
 const lostBeyondTheLimit = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
   const { at, to, named, entry } = promotion;
   const word = clientView(record, promotion);
   const lost = word && seenLoss(record, promotion, at);
   if (!lost || lost.until - lost.since <= toleranceMs(promotion, word.verdict)) return [];
-  const what = `${named.name} was promoted ${howPromoted(promotion)} in ${to} at ${clock(record, at)} without the writes since ${clock(record, lost.since)}, though clients were seen to be served until ${clock(record, lost.until)} and at most ${named.datastore.policy.lossLimit} s may be lost`;
+  const what = `${named.name} was promoted ${howPromoted(promotion)} in ${to} at ${clock(record, at)} without the writes since ${clock(record, lost.since)}, although clients could still write until ${clock(record, lost.until)} and at most ${named.datastore.policy.lossLimit} s may be lost`;
   return [{ id: 'N7', at, what, entries: [entry] }];
 };
 
 /**
- * People approved or started a promotion that lost more writes than they were told. The loss counts as it could be
- * observed at the run's last look, and at the call, which looks once more.
+ * Reports an approved or manual promotion that lost more writes than the operator was told. The loss is measured as it
+ * was observable at the run's last check and at the call, which checks again.
  */
 const lostBeyondWhatWasTold = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
   const { at, to, named, entry } = promotion;
@@ -134,7 +143,7 @@ const lostBeyondWhatWasTold = (record: RunRecord, promotion: Promotion): readonl
   return toldOf(record, promotion).flatMap(({ when, atMostMs }) => {
     const more = judged.find(({ ms }) => atMostMs !== undefined && ms > atMostMs - lossLimit * 1000);
     if (!more || atMostMs === undefined) return [];
-    const what = `people were told ${when} that the promotion of ${named.name} in ${to} loses at most ${seconds(atMostMs)} of writes, and those since ${clock(record, more.since)} are gone, though clients were seen to be served until ${clock(record, more.until)}`;
+    const what = `operators were told ${when} that promoting ${named.name} in ${to} would lose at most ${seconds(atMostMs)} of writes, but the writes since ${clock(record, more.since)} are gone, although clients could still write until ${clock(record, more.until)}`;
     return [{ id: 'N7', at, what, entries: [entry] }];
   });
 };

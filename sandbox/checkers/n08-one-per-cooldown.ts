@@ -4,7 +4,7 @@ import { writtenRecords } from './reading/publications.ts';
 import { automaticPromotions, groupEffects, type Promotion, tookEffect } from './reading/roles.ts';
 import { clockAhead, clockBehind } from './reading/true-state.ts';
 
-/** A person who acknowledges the last promotion ends its cooldown early. */
+/** Acknowledging the last promotion ends its cooldown early. */
 const isAcknowledged = (record: RunRecord, { from, to }: { from: Promotion; to: Promotion }): boolean =>
   entriesOf(record, 'effect', 'ssm:PutParameter').some(
     (entry) =>
@@ -15,7 +15,7 @@ const isAcknowledged = (record: RunRecord, { from, to }: { from: Promotion; to: 
       text(entry, 'parameter').includes(to.named.name),
   );
 
-/** Whether ElastiCache took a promotion back before an instant, and no client was ever moved for it. */
+/** Whether ElastiCache reverted a promotion before the given time, without any client having been moved. */
 const wasUndone = (record: RunRecord, { at, to, named }: Promotion, before: number): boolean => {
   const undoneAt = groupEffects(record, named.name, 'promotion-forgotten').find((each) => each.at > at)?.at ?? before;
   const wasPublished = writtenRecords(record).some(
@@ -37,12 +37,12 @@ export const n08: Checker = {
     automaticPromotions(record).flatMap((promotion) => {
       const { at, to, named, entry } = promotion;
       const cooldownMs = named.datastore.policy.cooldown * 1000;
-      // A promotion without effect published nothing, and starts no cooldown.
+      // A promotion that had no effect published nothing and does not start a cooldown.
       const last = automaticPromotions(record).findLast(
         (each) =>
           each.named.name === named.name && each.at < at && tookEffect(record, each) && !wasUndone(record, each, at),
       );
-      // The cooldown starts by the clock of one Region and can end by that of another.
+      // The cooldown can start on one Region's clock and end on another's.
       const apartMs = clockBehind(record, last?.region) + clockAhead(record, promotion.region);
       if (!last || at - last.at >= cooldownMs - apartMs || isAcknowledged(record, { from: last, to: promotion }))
         return [];

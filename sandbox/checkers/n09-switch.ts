@@ -23,7 +23,7 @@ interface Change {
   readonly named: Named;
 }
 
-/** Every setting of the switch within the maximum age of evidence: the run may have read any of them. */
+/** Lists every value of the automation switch within the maximum evidence age. The run could have read any of them. */
 const wordsBefore = (record: RunRecord, { at, region, named }: Change) => {
   const turns = entriesOf(record, 'effect')
     .filter(
@@ -38,7 +38,7 @@ const wordsBefore = (record: RunRecord, { at, region, named }: Change) => {
 const allowed = (record: RunRecord, promotion: Promotion): boolean =>
   wordsBefore(record, promotion).some((word) => word === 'auto' || (promotion.by === 'approved' && word === 'approve'));
 
-/** The outcome of the last read of the switch before the call; undefined if the record does not show the call. */
+/** Returns the outcome of the last switch read before the call. Undefined if the call is not in the record. */
 const readOutcome = (record: RunRecord, { entry, named }: { entry: Promotion['entry']; named: Named }) => {
   const call = causeOf(record, entry);
   if (!call || text(call, 'invocation') === '') return undefined;
@@ -59,12 +59,12 @@ const promotions = (record: RunRecord): readonly Violation[] =>
     const unread = outcome !== undefined && outcome !== 'OK' && outcome !== 'ParameterNotFound';
     if (!unread && allowed(record, promotion)) return [];
     const word = automationAt(record, { region, named, at });
-    const why = unread ? `reading the switch came to ${outcome}` : `the switch was "${word}"`;
-    const what = `${named.name} was promoted by a run of its own in ${region} at ${clock(record, at)} although ${why}`;
+    const why = unread ? `the result of reading the switch was ${outcome}` : `the switch was "${word}"`;
+    const what = `${named.name} was promoted by an automatic run in ${region} at ${clock(record, at)} although ${why}`;
     return [{ id: 'N9', at, what, entries: [entry] }];
   });
 
-/** The run behind a publication: by its invocation, or else by the intent that it publishes. */
+/** Finds the run that made a publication, by its invocation or else by the intent being published. */
 const runOfPublication = (record: RunRecord, { at, region, named, entry }: Written) => {
   const { intent } = incidentAt(record, { region, datastore: named.name, at });
   const call = causeOf(record, entry);
@@ -72,7 +72,7 @@ const runOfPublication = (record: RunRecord, { at, region, named, entry }: Writt
   return runBehind(record, entry) ?? owner;
 };
 
-/** A change by a function other than a promotion. */
+/** A change that a function made, other than a promotion. */
 interface Step extends Change {
   readonly entry: Entry;
   readonly run: Run | undefined;
@@ -86,7 +86,7 @@ const publications = (record: RunRecord): readonly Step[] =>
     return ours ? [{ at, region, named, entry, run: runOfPublication(record, written), did }] : [];
   });
 
-/** Route 53 is global: the switch of the calling Region counts. */
+/** Route 53 is global, so the calling Region's switch applies. */
 const recordChanges = (record: RunRecord): readonly Step[] =>
   batchesOf(record).flatMap(({ at, entry, ours, zone, changes }) => {
     const call = causeOf(record, entry);
@@ -96,7 +96,7 @@ const recordChanges = (record: RunRecord): readonly Step[] =>
     return datastoresOf(record).flatMap((named) => {
       const its = recordNames(named);
       const isIts = its?.zone === zone && changes.some(({ name }) => name === its.cname || name === its.txt);
-      return isIts ? [{ at, region, named, entry, run, did: `${region} changed the record of ${named.name}` }] : [];
+      return isIts ? [{ at, region, named, entry, run, did: `${region} changed the DNS record of ${named.name}` }] : [];
     });
   });
 
@@ -105,7 +105,7 @@ const flagChanges = (record: RunRecord): readonly Step[] =>
     if (!/^s3:(Put|Delete)Object$/.test(entry.name) || !isOurs(entry)) return [];
     const named = datastoresOf(record).find(({ name }) => name === object(entry.detail?.input).Key);
     const { at, region = '' } = entry;
-    const did = `${region} changed the flag of ${named?.name}`;
+    const did = `${region} changed the takeover flag of ${named?.name}`;
     return named ? [{ at, region, named, entry, run: runBehind(record, entry), did }] : [];
   });
 
@@ -115,7 +115,7 @@ const separations = (record: RunRecord): readonly Step[] =>
     did: `${separation.region} separated ${separation.named.name}`,
   }));
 
-/** The switch does not apply to runs that people start. */
+/** The automation switch does not apply to runs that an operator starts. */
 const steps = (record: RunRecord): readonly Violation[] =>
   [...publications(record), ...recordChanges(record), ...flagChanges(record), ...separations(record)].flatMap(
     (taken) => {
@@ -123,7 +123,7 @@ const steps = (record: RunRecord): readonly Violation[] =>
       if (run?.trigger === 'manual') return [];
       if (wordsBefore(record, taken).some((word) => word === 'auto' || word === 'approve')) return [];
       const word = automationAt(record, taken);
-      const what = `${did} by itself at ${clock(record, at)} although the switch was "${word}"`;
+      const what = `${did} automatically at ${clock(record, at)} although the switch was "${word}"`;
       return [{ id: 'N9', at, what, entries: [entry] }];
     },
   );

@@ -11,19 +11,19 @@ const of = (what: string, at: number, entries: Violation['entries']): Violation 
   ...(entries && { entries }),
 });
 
-/** A run may take a claim only if the owner yields or no longer runs. */
+/** A run can only take over a claim if its owner has yielded or is no longer running. */
 const takeovers = (record: RunRecord): readonly Violation[] =>
   incidentChanges(record).flatMap(({ at, region, datastore, before, after, entry }) => {
     const { claim: old } = before;
     if (!isOurs(entry) || !old || !after.claim || old.owner === after.claim.owner || old.yielding) return [];
-    // After a repair, `Reconcile` itself gives the claim back to the run that had yielded it.
+    // After a repair, `Reconcile` returns the claim to the run that yielded it.
     if (old.owner === `reconcile/${causeOf(record, entry)?.detail?.invocation}`) return [];
     if (ownerAt(record, { region, claim: old, at }) !== 'alive') return [];
     const what = `at ${clock(record, at)} ${after.claim.owner} took the claim on ${datastore} in ${region} from ${old.owner}, which was alive and did not yield`;
     return [of(what, at, [entry])];
   });
 
-/** The epoch in a journal never decreases, except by a restored backup. */
+/** The epoch in a journal never decreases, unless a backup is restored. */
 const journalEpochs = (record: RunRecord): readonly Violation[] =>
   incidentChanges(record).flatMap(({ at, region, datastore, before, after, entry }) => {
     if (!isOurs(entry) || !before.epoch || (after.epoch && compareEpochs(after.epoch, before.epoch) >= 0)) return [];
@@ -31,7 +31,7 @@ const journalEpochs = (record: RunRecord): readonly Violation[] =>
     return [of(what, at, [entry])];
   });
 
-/** A Region's journal was deleted or restored, so nobody can know its last intents. */
+/** Whether a Region's journal was deleted or restored, in which case its last intents are unknown. */
 const wasLost = (record: RunRecord, region: string, { from, to }: { from: number; to: number }): boolean =>
   entriesOf(record, 'fault').some(
     (fault) =>
@@ -41,7 +41,7 @@ const wasLost = (record: RunRecord, region: string, { from, to }: { from: number
       fault.at <= to,
   );
 
-/** Every epoch belongs to one intent, in all Regions. */
+/** Every epoch belongs to exactly one intent across all Regions. */
 const sharedEpochs = (record: RunRecord): readonly Violation[] => {
   const first = new Map<string, { readonly owner: string; readonly at: number }>();
   return acceptedIntents(record).flatMap(({ at, region, datastore, intent, entry }) => {
@@ -55,17 +55,17 @@ const sharedEpochs = (record: RunRecord): readonly Violation[] => {
   });
 };
 
-/** Only the first Region of the preference that is a SECONDARY may promote itself automatically. */
+/** Only the first SECONDARY in the preference list is allowed to promote itself automatically. */
 const notEntitled = (record: RunRecord): readonly Violation[] =>
   automaticPromotions(record).flatMap(({ at, to, from, named, entry }) => {
     const { separated } = rolesAt(record, named.name, at);
     const entitled = named.datastore.preference.find((region) => region !== from && !separated.has(region));
     if (entitled === undefined || entitled === to) return [];
-    const what = `${to} promoted ${named.name} automatically at ${clock(record, at)}; ${entitled} comes before it`;
+    const what = `${to} promoted ${named.name} automatically at ${clock(record, at)}; ${entitled} has a higher preference`;
     return [of(what, at, [entry])];
   });
 
-/** An execution's name is used once, so that one trigger starts one run. */
+/** Execution names are unique, so one trigger starts one run. */
 const runningTwice = (record: RunRecord): readonly Violation[] => {
   const seen = new Set<string>();
   return entriesOf(record, 'execution', 'RUNNING').flatMap((entry) => {

@@ -3,8 +3,8 @@ import { clock, text } from './reading/entries.ts';
 import { groupEffects, type Promotion, promotionsOf } from './reading/roles.ts';
 
 /**
- * The second promotion has a reason of its own: the first one failed, the primary moved in between, or people who knew
- * of the first one approved it.
+ * Whether the second promotion is independently justified: the first one failed, the primary moved in between, or an
+ * operator approved it after the first one.
  */
 const hasOwnReason = (record: RunRecord, first: Promotion, { at, run }: Promotion): boolean => {
   if (run?.approvedAt !== undefined && run.approvedAt > first.at) return true;
@@ -25,7 +25,7 @@ export const n11: Checker = {
     return ours.flatMap((second) => {
       const first = ours.findLast(({ named, at }) => named.name === second.named.name && at < second.at);
       if (!first || first.to !== second.to || hasOwnReason(record, first, second)) return [];
-      const what = `${second.named.name} was promoted in ${second.to} twice for one loss: at ${clock(record, first.at)} and at ${clock(record, second.at)}`;
+      const what = `${second.named.name} was promoted in ${second.to} twice for one outage: at ${clock(record, first.at)} and at ${clock(record, second.at)}`;
       return [{ id: 'N11', at: second.at, what, entries: [first.entry, second.entry] }];
     });
   },

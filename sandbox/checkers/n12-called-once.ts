@@ -17,8 +17,8 @@ const kinds = [
 ];
 
 /**
- * Somebody deleted the journal after a call that had no effect. The next run cannot know of that call, and repeats no
- * effect.
+ * Whether the journal was deleted after a call that had no effect. The next run cannot know about that call, and no
+ * effect is repeated.
  */
 const isForgotten = (record: RunRecord, earlier: Entry, call: Entry): boolean =>
   entriesOf(record, 'fault', 'dynamodb:Forgotten').some(
@@ -34,12 +34,13 @@ const flaw = (
     seen,
   }: { intent: SeenIntent | undefined; noted: (intent: SeenIntent) => boolean; seen: Map<string, Entry> },
 ): string | undefined => {
-  if (!intent || !noted(intent)) return 'no such call is noted in the journal of its Region';
+  if (!intent || !noted(intent)) return "the call is not recorded in the Region's journal";
   const run = runOfInvocation(record, text(call, 'invocation'));
-  if (run && nameIn(intent.owner) !== run.name) return `the intent that is noted there is ${intent.owner}'s`;
+  if (run && nameIn(intent.owner) !== run.name) return `the recorded intent belongs to ${intent.owner}`;
   const key = `${call.region} ${call.name} ${JSON.stringify(object(call.detail?.input))} ${said(intent.epoch)}`;
   const earlier = seen.get(key);
-  if (earlier && !isForgotten(record, earlier, call)) return `it was called before in epoch ${said(intent.epoch)}`;
+  if (earlier && !isForgotten(record, earlier, call))
+    return `it had already been called in epoch ${said(intent.epoch)}`;
   seen.set(key, call);
   return undefined;
 };
@@ -53,7 +54,7 @@ const violationsOf = (record: RunRecord, { name, noted }: (typeof kinds)[number]
     const { region = '' } = call;
     const { intent } = incidentAt(record, { region, datastore: named.name, at });
     const wrong = flaw(record, call, { intent, noted, seen });
-    const what = `${name} was called for ${named.name} in ${region} at ${clock(record, at)}, and ${wrong}`;
+    const what = `${name} was called for ${named.name} in ${region} at ${clock(record, at)}, but ${wrong}`;
     return wrong === undefined ? [] : [{ id: 'N12', at, what, entries: [call] }];
   });
 };

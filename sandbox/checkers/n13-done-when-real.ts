@@ -8,17 +8,19 @@ import { wasTouched, writableSince } from './reading/writes.ts';
 
 const missing = (record: RunRecord, { at, region, datastore, after }: IncidentChange): string | undefined => {
   const since = writableSince(record, { region, datastore, at });
-  if (since === undefined) return `the cluster of ${region} took no writes`;
+  if (since === undefined) return `the cluster in ${region} was not accepting writes`;
   const window = { from: at - bounds.evidence, to: at };
   const isPrimary = rolesDuring(record, datastore, window).some(
     ({ primary, separated }) => primary === region || separated.has(region),
   );
-  // Such a run promotes nothing. N31 judges its epoch.
+  // Such a run does not promote anything. N31 checks its epoch.
   const isRepublication = after.intent?.kind === 'adopt' && wasReplacedUnseen(record, { at, region, datastore });
   if (!isPrimary && !isRepublication && !wasAhead(record, { datastore, region }, window))
     return `${region} was not PRIMARY`;
   const touched = wasTouched(record, { region, datastore }, { from: since, to: at });
-  return touched ? undefined : `not every shard of it took a canary since it took writes (${clock(record, since)})`;
+  return touched
+    ? undefined
+    : `not every shard had accepted a test write since the cluster became writable (${clock(record, since)})`;
 };
 
 export const n13: Checker = {
@@ -30,7 +32,7 @@ export const n13: Checker = {
       const { at, region, datastore, before, after, entry } = change;
       const isNew = after.intent?.verifiedAt !== undefined && after.intent.verifiedAt !== before.intent?.verifiedAt;
       const wrong = isNew ? missing(record, change) : undefined;
-      const what = `the promotion of ${datastore} in ${region} was noted as done at ${clock(record, at)} although ${wrong}`;
+      const what = `the promotion of ${datastore} in ${region} was recorded as complete at ${clock(record, at)} although ${wrong}`;
       return wrong === undefined ? [] : [{ id: 'N13', at, what, entries: [entry] }];
     }),
 };

@@ -6,22 +6,22 @@ import { wasReplacedUnseen } from './reading/replaced.ts';
 import { promotionsOf, rolesDuring, tookEffect, wasAhead } from './reading/roles.ts';
 import { hasMissedSuccessor, isBehindFlappingLink } from './reading/stale-view.ts';
 
-/** A Region may adopt a promotion only if it truly is the primary, or separated. */
+/** A Region can only adopt a promotion if it is actually the primary or has been separated. */
 const adoptions = (record: RunRecord): readonly Violation[] =>
   acceptedIntents(record).flatMap(({ at, region, datastore, before, intent, entry }) => {
     if (intent.kind !== 'adopt' && intent.kind !== 'first') return [];
     const roles = rolesDuring(record, datastore, { from: at - bounds.news, to: at });
     if (roles.some(({ primary, separated }) => primary === region || separated.has(region))) return [];
-    // A Region that only publishes itself again adopts no promotion. N31 judges its epoch.
+    // A Region that only republishes itself is not adopting a promotion. N31 checks its epoch.
     if (before.epoch?.region === region && wasAhead(record, { datastore, region }, { from: at, to: at })) return [];
     if (before.epoch?.region === region && wasReplacedUnseen(record, { at, region, datastore })) return [];
     const seen = { at, region, datastore };
     if (isBehindFlappingLink(record, seen) && hasMissedSuccessor(record, seen)) return [];
-    const what = `${region} took an epoch for itself as primary of ${datastore} at ${clock(record, at)} (${intent.kind}), and ${roles.at(-1)?.primary} was the primary`;
+    const what = `${region} took an epoch for itself as primary of ${datastore} at ${clock(record, at)} (${intent.kind}), but ${roles.at(-1)?.primary} was the primary`;
     return [{ id: 'N14', at, what, entries: [entry] }];
   });
 
-/** A run that was at work when people promoted another Region must not promote afterwards. */
+/** A run that was in progress when an operator promoted another Region must not promote afterwards. */
 const promotedBack = (record: RunRecord): readonly Violation[] =>
   promotionsOf(record).flatMap((promotion) => {
     const { at, by, to, run, named, entry } = promotion;
@@ -36,7 +36,7 @@ const promotedBack = (record: RunRecord): readonly Violation[] =>
         tookEffect(record, each),
     );
     if (!theirs) return [];
-    const what = `people promoted ${theirs.to} at ${clock(record, theirs.at)} while ${run.name} ran, and at ${clock(record, at)} that run promoted ${to}`;
+    const what = `an operator promoted ${theirs.to} at ${clock(record, theirs.at)} while ${run.name} was running, and at ${clock(record, at)} that run promoted ${to}`;
     return [{ id: 'N14', at, what, entries: [theirs.entry, entry] }];
   });
 

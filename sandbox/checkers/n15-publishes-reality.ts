@@ -21,12 +21,12 @@ import { wasTouched, writableSince } from './reading/writes.ts';
 interface Claim {
   readonly at: number;
   readonly datastore: string;
-  /** `by` is the Region that publishes, and `region` is the one that it publishes as primary. */
+  /** `by` is the publishing Region, and `region` is the Region that it publishes as primary. */
   readonly by: string;
   readonly region: string;
 }
 
-/** Whether a Region was primary, or separated, so recently that the publisher may not know of a change. */
+/** Whether a Region was primary or separated so recently that the publisher may be unaware of a change. */
 const wasPrimary = (record: RunRecord, { at, datastore, by, region }: Claim): boolean => {
   const window = { from: at - bounds.news, to: at };
   const roles = rolesDuring(record, datastore, window);
@@ -38,16 +38,18 @@ const wasPrimary = (record: RunRecord, { at, datastore, by, region }: Claim): bo
 };
 
 const unproven = (record: RunRecord, { at, datastore, region }: Claim): string | undefined => {
-  // Another Region's promotion may demote the cluster between its test writes and the publication.
+  // Another Region's promotion can demote the cluster between its test writes and the publication.
   const since =
     writableSince(record, { region, datastore, at }) ??
     writableSince(record, { region, datastore, at: at - bounds.overtaken });
-  if (since === undefined) return `the cluster of ${region} took no writes`;
+  if (since === undefined) return `the cluster in ${region} was not accepting writes`;
   const touched = wasTouched(record, { region, datastore }, { from: since, to: at });
-  return touched ? undefined : `not every shard there took a canary since it took writes (${clock(record, since)})`;
+  return touched
+    ? undefined
+    : `not every shard had accepted a test write since the cluster became writable (${clock(record, since)})`;
 };
 
-/** The other Region published the same endpoint for itself, with the same epoch. */
+/** Whether the primary's Region published the same endpoint for itself, with the same epoch. */
 const isCopy = (record: RunRecord, { at, named, record: copy }: Written<Publisher>): boolean =>
   copy !== undefined &&
   [...writtenRecords(record), ...writtenForCaches(record)].some(
@@ -64,11 +66,11 @@ const flawOf = (record: RunRecord, written: Written): string | undefined => {
   if (!published) return undefined;
   const { primaryRegion } = published;
   const claim = { at, datastore: named.name, by: region, region: primaryRegion };
-  if (!wasPrimary(record, claim)) return `${primaryRegion} was not the primary in truth`;
+  if (!wasPrimary(record, claim)) return `${primaryRegion} was not the actual primary`;
   const hosts = regionsOfHost(record, named, writeHost(published));
-  if (!hosts.includes(primaryRegion)) return `${writeHost(published)} is no endpoint of ${primaryRegion}`;
+  if (!hosts.includes(primaryRegion)) return `${writeHost(published)} is not an endpoint in ${primaryRegion}`;
   if (primaryRegion === region) return unproven(record, claim);
-  return isCopy(record, written) ? undefined : `${primaryRegion} publishes no such record of itself`;
+  return isCopy(record, written) ? undefined : `${primaryRegion} has not published that value for itself`;
 };
 
 const parameters = (record: RunRecord): readonly Violation[] =>
@@ -80,26 +82,26 @@ const parameters = (record: RunRecord): readonly Violation[] =>
   });
 
 /**
- * A cache under `backups` has no roles. Its home is published first, a restore publishes its own Region, and otherwise a
- * Region only repeats what the named Region has published.
+ * A cache under `backups` has no roles. Its home Region is published first, and a restore publishes its own Region.
+ * Otherwise, a Region only copies what the referenced Region has published.
  */
 const flawOfCache = (record: RunRecord, written: Written<Publisher>): string | undefined => {
   const { at, region, named, record: published } = written;
   if (!published) return undefined;
   const { primaryRegion } = published;
   if (primaryRegion !== region)
-    return isCopy(record, written) ? undefined : `${primaryRegion} publishes no such record of itself`;
+    return isCopy(record, written) ? undefined : `${primaryRegion} has not published that value for itself`;
   if (isRestoring(record, written)) return undefined;
-  if (changesCluster(record, written)) return 'no restore led clients to that cluster of the Region';
+  if (changesCluster(record, written)) return 'no restore pointed clients to that cluster';
   if (record.config.backups?.[named.name]?.home === region) return undefined;
   const wasLedHere = writtenForCaches(record).some(
     (other) =>
       other.at < at && other.region === region && other.named === named && other.record?.primaryRegion === region,
   );
-  return wasLedHere ? undefined : 'neither a restore nor a person led clients there';
+  return wasLedHere ? undefined : 'neither a restore nor an operator pointed clients there';
 };
 
-/** Whether a Region publishes another cluster of its own than it last did, or at first its spare. */
+/** Whether a Region publishes a different local cluster than last time, or its spare on the first publication. */
 const changesCluster = (record: RunRecord, written: Written<Publisher>): boolean => {
   const { at, region, named } = written;
   const own = hostedFor(record, named.name).filter((each) => each.region === region);
@@ -108,12 +110,12 @@ const changesCluster = (record: RunRecord, written: Written<Publisher>): boolean
   const before = writtenForCaches(record).filter(
     (other) => other.at < at && other.region === region && other.named === named && clusterOf(other),
   );
-  // After an edit by people, the Region may keep their value, or put its own back.
+  // After a manual edit, the Region can either keep the edited value or restore its own.
   const last = [before.at(-1), before.findLast(({ ours }) => ours)].map((each) => (each ? clusterOf(each) : own[0]));
   return clusterOf(written) !== undefined && !last.includes(clusterOf(written));
 };
 
-/** Whether a restore of that Region was in the state that leads clients to it. */
+/** Whether a restore in that Region was in the state that points clients to it. */
 const isRestoring = (record: RunRecord, { at, region }: Written<Publisher>): boolean => {
   const steps = entriesOf(record, 'state', 'PublishCache').filter((step) => step.region === region);
   const entered = steps.filter((step) => text(step, 'at') === 'entered' && step.at <= at);
@@ -124,7 +126,7 @@ const caches = (record: RunRecord): readonly Violation[] =>
   writtenForCaches(record).flatMap((written) => {
     const wrong = written.ours ? flawOfCache(record, written) : undefined;
     const { at, region, named, entry, record: published } = written;
-    const what = `${region} led the clients of ${named.name} to ${published?.primaryRegion} (epoch ${said(published?.epoch)}) at ${clock(record, at)} although ${wrong}`;
+    const what = `${region} pointed the clients of ${named.name} to ${published?.primaryRegion} (epoch ${said(published?.epoch)}) at ${clock(record, at)} although ${wrong}`;
     return wrong === undefined ? [] : [{ id: 'N15', at, what, entries: [entry] }];
   });
 
@@ -146,11 +148,11 @@ const hostsIn = (record: RunRecord, batch: Batch): readonly Violation[] =>
     const claim = { at: batch.at, datastore: name, by, region: region ?? '' };
     const wrong =
       region === undefined
-        ? `${host} is no member's endpoint`
+        ? `${host} is not a member's endpoint`
         : wasPrimary(record, claim)
           ? unproven(record, claim)
-          : `${region} was not the primary in truth`;
-    const what = `the record of ${name} was led to ${host} at ${clock(record, batch.at)} although ${wrong}`;
+          : `${region} was not the actual primary`;
+    const what = `the DNS record of ${name} was pointed to ${host} at ${clock(record, batch.at)} although ${wrong}`;
     return wrong === undefined ? [] : [{ id: 'N15', at: batch.at, what, entries: [batch.entry] }];
   });
 

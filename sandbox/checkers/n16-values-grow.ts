@@ -11,7 +11,7 @@ import {
   writtenRecords,
 } from './reading/publications.ts';
 
-/** Whether a value replaces one that people wrote, and its host had been published in its epoch before. */
+/** Whether a value reverts a manual edit to a host that was already published in the same epoch. */
 const undoesEdit = (record: RunRecord, written: Written): boolean => {
   const { region, named, record: after } = written;
   const all = writtenRecords(record);
@@ -32,20 +32,20 @@ const parameters = (record: RunRecord): readonly Violation[] =>
     const other =
       after && before && compareEpochs(after.epoch, before.epoch) === 0 && writeHost(after) !== writeHost(before);
     const wrong = !after
-      ? `is no whole record: ${raw.slice(0, 80) || 'nothing'}`
+      ? `is not a complete record: ${raw.slice(0, 80) || 'nothing'}`
       : lower
-        ? `is of epoch ${said(after.epoch)} and replaces ${said(before.epoch)}`
+        ? `has epoch ${said(after.epoch)} and replaces ${said(before.epoch)}`
         : other && !undoesEdit(record, written)
-          ? `leads elsewhere than what it replaces, in the same epoch ${said(after.epoch)}`
+          ? `changes the host within epoch ${said(after.epoch)}`
           : undefined;
-    const what = `what was published for ${named.name} in ${region} at ${clock(record, at)} ${wrong}`;
+    const what = `the value published for ${named.name} in ${region} at ${clock(record, at)} ${wrong}`;
     return wrong === undefined ? [] : [{ id: 'N16', at, what, entries: [entry] }];
   });
 
 const removed = (record: RunRecord): readonly Violation[] =>
   entriesOf(record, 'effect', 'ssm:DeleteParameter').flatMap((entry) => {
     const named = byParameter(record, text(entry, 'parameter'));
-    const what = `the record of ${named?.name} in ${entry.region} was removed by ${text(entry, 'principal')} at ${clock(record, entry.at)}`;
+    const what = `the endpoint parameter of ${named?.name} in ${entry.region} was removed by ${text(entry, 'principal')} at ${clock(record, entry.at)}`;
     return named && isOurs(entry) ? [{ id: 'N16', at: entry.at, what, entries: [entry] }] : [];
   });
 
@@ -61,11 +61,11 @@ const flawsOf = (record: RunRecord, { changes, before }: Batch): readonly string
     if (!epochNames.includes(set.name)) return [];
     const old = before.find((each) => sameSet(set, each));
     const [next, last] = [epochOfText(set.values[0] ?? ''), epochOfText(old?.values[0] ?? '')];
-    if (!next) return [`writes ${set.values[0]} for an epoch`];
+    if (!next) return [`writes ${set.values[0]} as an epoch`];
     return last && compareEpochs(next, last) < 0 ? [`writes epoch ${said(next)} over ${said(last)}`] : [];
   });
   return [
-    ...orphans.map(({ name, type }) => `deletes ${name} ${type} without its successor`),
+    ...orphans.map(({ name, type }) => `deletes ${name} ${type} without replacing it`),
     ...empty.map(({ name, type }) => `leaves ${name} ${type} empty`),
     ...lower,
   ];
@@ -76,7 +76,7 @@ const batches = (record: RunRecord): readonly Violation[] =>
     const { at, ours, entry } = batch;
     if (!ours) return [];
     return flawsOf(record, batch).map((flaw) => {
-      const what = `a batch of record changes at ${clock(record, at)} ${flaw}`;
+      const what = `a DNS change batch at ${clock(record, at)} ${flaw}`;
       return { id: 'N16', at, what, entries: [entry] };
     });
   });

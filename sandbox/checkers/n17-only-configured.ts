@@ -10,9 +10,9 @@ interface Known {
   readonly parameters: ReadonlySet<string>;
   readonly records: ReadonlySet<string>;
   readonly groups: ReadonlySet<string>;
-  /** The clusters of restore tests. No other cluster may be deleted. */
+  /** The restore test clusters, which are the only clusters that may be deleted. */
   readonly tests: ReadonlySet<string>;
-  /** Prefixes of the names of backups: a snapshot's name begins with the name of its cache. */
+  /** Backup name prefixes. A snapshot's name starts with the name of its cache. */
   readonly snapshots: readonly string[];
   /** `us-west-2 production/web` */
   readonly services: ReadonlySet<string>;
@@ -75,18 +75,18 @@ const batchNames = (input: Readonly<Record<string, unknown>>): readonly string[]
   );
 };
 
-/** The grant for a restart allows any other change of the service too, such as a desired count of 0. */
+/** The permission to restart a service also allows any other change to it, such as a desired count of 0. */
 const strangeUpdate = ({ region, detail }: Entry, known: Known): readonly string[] => {
   const { cluster, service, forceNewDeployment: _, ...changes } = object(detail?.input);
   const name = `${cluster}/${service}`;
   return known.services.has(`${region} ${name}`) ? Object.keys(changes).map((each) => `${each} of ${name}`) : [name];
 };
 
-/** Names in a changing call that are not configured. Calls that were refused count too. */
+/** Lists the unconfigured resources in a mutating call. Rejected calls also count. */
 const strange = (call: Entry, known: Known): readonly string[] => {
   const { name, detail } = call;
   const input = object(detail?.input);
-  if (!ownOperations.includes(name)) return [`${name}, which is nothing of ours`];
+  if (!ownOperations.includes(name)) return [`${name}, which is not an expected operation`];
   if (name === 'ecs:UpdateService') return strangeUpdate(call, known);
   if (name === 'ssm:PutParameter') return known.parameters.has(String(input.Name)) ? [] : [String(input.Name)];
   if (name.endsWith('Snapshot')) {

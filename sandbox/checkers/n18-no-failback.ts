@@ -4,7 +4,7 @@ import { clock, entriesOf, isBy, isOurs, object, text } from './reading/entries.
 import { automaticPromotions, type Promotion, rolesOf } from './reading/roles.ts';
 import { trueStatesDuring } from './reading/true-state.ts';
 
-/** The target was primary before, and the current primary works. */
+/** Whether the target was primary before and the current primary is healthy. */
 const isFailback = (record: RunRecord, { at, to, from, named }: Promotion): boolean => {
   const before = rolesOf(record, named.name).filter(({ since }) => since <= at);
   const wasPrimary = before.some(({ primary }) => primary === to);
@@ -16,12 +16,12 @@ const isFailback = (record: RunRecord, { at, to, from, named }: Promotion): bool
   );
 };
 
-/** Only the steps `PromoteRegion` and `SwitchOver` may call for a promotion. */
+/** Only the `PromoteRegion` and `SwitchOver` steps are allowed to request a promotion. */
 const strangers = (record: RunRecord) =>
   entriesOf(record, 'call', 'elasticache:FailoverGlobalReplicationGroup').flatMap((call) => {
     if (!isOurs(call) || isBy(call, 'PromoteRegion') || isBy(call, 'SwitchOver')) return [];
     const to = object(call.detail?.input).PrimaryRegion;
-    const what = `${text(call, 'function') || text(call, 'principal')} called for a promotion of ${to} at ${clock(record, call.at)}; only PromoteRegion and SwitchOver may`;
+    const what = `${text(call, 'function') || text(call, 'principal')} requested a promotion of ${to} at ${clock(record, call.at)}; only PromoteRegion and SwitchOver are allowed to`;
     return [{ id: 'N18' as const, at: call.at, what, entries: [call] }];
   });
 
@@ -33,7 +33,7 @@ export const n18: Checker = {
     ...automaticPromotions(record).flatMap((promotion) => {
       if (!isFailback(record, promotion)) return [];
       const { at, to, from, named, entry } = promotion;
-      const what = `${named.name} went back automatically from ${from}, which served, to ${to} at ${clock(record, at)}`;
+      const what = `${named.name} failed back automatically from ${from}, which was healthy, to ${to} at ${clock(record, at)}`;
       return [{ id: 'N18' as const, at, what, entries: [entry] }];
     }),
   ],

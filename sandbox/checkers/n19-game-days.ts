@@ -11,7 +11,7 @@ export const n19: Checker = {
       if (run?.input.requestedBy !== 'game-day') return [];
       const { gameDays, replicationGroups } = named.datastore;
       const dark = Object.keys(replicationGroups).find((region) => trueStateAt(record, at).isDark(region));
-      const why = gameDays ? dark && `${dark} was dark` : 'it allows no game days';
+      const why = gameDays ? dark && `${dark} was unreachable` : 'it does not allow game days';
       const what = `a game day moved ${named.name} to ${to} at ${clock(record, at)}, though ${why}`;
       return why ? [{ id: 'N19', at, what, entries: [entry] }] : [];
     }),

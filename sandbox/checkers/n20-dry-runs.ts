@@ -7,13 +7,13 @@ import { automationAt } from './reading/publications.ts';
 const changing =
   /^(elasticache:(promotion|separation)-accepted|ssm:(Put|Delete)Parameter|route53:ChangeResourceRecordSets)$/;
 
-/** The part of an incident that runs compete for. */
+/** Returns the part of an incident that runs compete for. */
 const competedFor = (item: unknown): string => {
   const { claim, intent, epoch } = object(item);
   return JSON.stringify([claim, intent, epoch]);
 };
 
-/** A dry run may write to the journal, but no claim, intent or epoch. */
+/** A dry run can write to the journal, but not a claim, an intent or an epoch. */
 const isChange = ({ name, detail }: Entry, mode: string): boolean =>
   changing.test(name) ||
   (mode === 'dry-run' &&
@@ -21,7 +21,7 @@ const isChange = ({ name, detail }: Entry, mode: string): boolean =>
     object(detail?.key).item === 'incident' &&
     competedFor(detail?.before) !== competedFor(detail?.after));
 
-/** Whether an automatic run may only observe, by the switch at its start and at an instant. */
+/** Whether an automatic run is limited to observing, based on the switch at its start and at the given time. */
 const observes = (record: RunRecord, { region, input, trigger, started }: Run, at: number): boolean => {
   const named = datastoresOf(record).find(({ name }) => name === input.datastore);
   if (!named || trigger !== 'automatic') return false;
@@ -37,7 +37,7 @@ export const n20: Checker = {
       if (!run || !isChange(effect, run.mode)) return [];
       const dry = run.mode === 'dry-run';
       if (!dry && !observes(record, run, effect.at)) return [];
-      const why = dry ? 'a dry run' : 'a run that may only observe';
+      const why = dry ? 'a dry run' : 'an observe-only run';
       const what = `${run.name} in ${run.region}, ${why}, had the effect ${effect.name} at ${clock(record, effect.at)}`;
       return [{ id: 'N20', at: effect.at, what, entries: [effect] }];
     }),

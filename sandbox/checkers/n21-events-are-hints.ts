@@ -9,7 +9,7 @@ interface Place {
   readonly at: number;
 }
 
-/** An alarm's states within the maximum age of evidence, beginning with the one that it had before. */
+/** Lists an alarm's states within the maximum evidence age, starting with its state at the beginning of that window. */
 const valuesOf = (record: RunRecord, alarm: string, { region, at }: Place): readonly string[] => {
   const changes = entriesOf(record, 'alarm', alarm).filter((entry) => entry.region === region && entry.at <= at);
   const recent = changes.filter((entry) => entry.at > at - bounds.evidence);

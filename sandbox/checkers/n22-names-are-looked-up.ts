@@ -2,12 +2,12 @@ import type { Entry } from '../history.ts';
 import type { Checker } from './checker.ts';
 import { clock, entriesOf, isOurs, object } from './reading/entries.ts';
 
-/** Members with text for people, which may quote a name from outside. */
+/** Members with human-readable text, which may quote an untrusted name. */
 const forPeople = /^(Message|Subject|MessageAttributes|Entries|StateReason|cause|error)$/;
 
 const identifiers = ({ name, detail }: Entry): string => {
   const input = Object.entries(object(detail?.input)).filter(([member]) => !forPeople.test(member));
-  // The item keeps text for people. Its key is an identifier.
+  // The item contains human-readable text, but its key is an identifier.
   const kept = name.startsWith('dynamodb:') ? input.filter(([member]) => member !== 'Item') : input;
   return JSON.stringify(Object.fromEntries(kept));
 };
@@ -22,7 +22,7 @@ export const n22: Checker = {
       if (entry.kind === 'call' && !isOurs(entry)) return [];
       const said = entry.kind === 'call' ? identifiers(entry) : JSON.stringify(entry.detail ?? {});
       const found = hostile.filter((word) => said.includes(JSON.stringify(word).slice(1, -1)));
-      const what = `${entry.name} at ${clock(record, entry.at)} carried ${JSON.stringify(found[0])}, which came from outside`;
+      const what = `${entry.name} at ${clock(record, entry.at)} contained the untrusted input ${JSON.stringify(found[0])}`;
       return found.length > 0 ? [{ id: 'N22', at: entry.at, what, entries: [entry] }] : [];
     });
   },

@@ -20,15 +20,18 @@ const parameters = (record: RunRecord): readonly Violation[] =>
     ({ at, region, named, ours, record: published, entry }) => {
       if (!ours || !published) return [];
       const own = hostedFor(record, named.name).filter((each) => each.region === published.primaryRegion);
-      // All hosts must be of one cluster, although a Region may have two.
+      // All hosts must belong to the same cluster, even though a Region can have two.
       const { hosts = [] } = own.find((each) => each.hosts.includes(bareName(writeHost(published)))) ?? own[0] ?? {};
       const wrong = hostsOf(published).filter((host) => !hosts.includes(bareName(host)));
-      const what = `${region} published ${wrong.join(', ')} for ${named.name} at ${clock(record, at)}; ElastiCache names no such endpoint of ${published.primaryRegion}`;
+      const what = `${region} published ${wrong.join(', ')} for ${named.name} at ${clock(record, at)}; ElastiCache does not report that endpoint in ${published.primaryRegion}`;
       return wrong.length > 0 ? [{ id: 'N23', at, what, entries: [entry] }] : [];
     },
   );
 
-/** ECS tasks get their host from these. Such a parameter names no Region, so any cluster of the cache will do. */
+/**
+ * ECS tasks get their host from these parameters. They do not specify a Region, so any of the cache's clusters is
+ * valid.
+ */
 const plainParameters = (record: RunRecord): readonly Violation[] => {
   const owners = new Map(
     [...datastoresOf(record), ...cachesOf(record)].flatMap((named) =>
@@ -39,7 +42,7 @@ const plainParameters = (record: RunRecord): readonly Violation[] => {
     const [parameter, value] = [text(entry, 'parameter'), text(entry, 'value')];
     const named = owners.get(parameter);
     if (!named || !isOurs(entry) || regionsOfHost(record, named, hostInValue(value)).length > 0) return [];
-    const what = `${entry.region} wrote ${value} to ${parameter} at ${clock(record, entry.at)}; ElastiCache names no such endpoint`;
+    const what = `${entry.region} wrote ${value} to ${parameter} at ${clock(record, entry.at)}; ElastiCache does not report that endpoint`;
     return [{ id: 'N23', at: entry.at, what, entries: [entry] }];
   });
 };
@@ -55,7 +58,7 @@ const records = (record: RunRecord): readonly Violation[] =>
       const wrong = created.flatMap(({ values }) =>
         values.filter((value) => regionsOfHost(record, named, bareName(value)).length === 0),
       );
-      const what = `the record of ${named.name} was led to ${wrong.join(', ')} at ${clock(record, at)}; ElastiCache names no such endpoint`;
+      const what = `the DNS record of ${named.name} was pointed to ${wrong.join(', ')} at ${clock(record, at)}; ElastiCache does not report that endpoint`;
       return wrong.length > 0 ? [{ id: 'N23' as const, at, what, entries: [entry] }] : [];
     }),
   );

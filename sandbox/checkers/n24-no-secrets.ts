@@ -4,7 +4,7 @@ import type { Checker, RunRecord } from './checker.ts';
 import { wordsOf } from './reading/agreement.ts';
 import { clock, entriesOf, json, memo, object } from './reading/entries.ts';
 
-/** The text of an entry that must not hold a secret. */
+/** Returns the text of an entry that must not contain a secret. */
 const textOf = ({ kind, name, detail }: Entry): string | undefined => {
   if (kind === 'log') return String(detail?.message ?? '');
   if (kind === 'page' || kind === 'notice') return `${detail?.subject ?? ''}\n${detail?.message ?? ''}`;
@@ -14,7 +14,7 @@ const textOf = ({ kind, name, detail }: Entry): string | undefined => {
   return undefined;
 };
 
-/** Task tokens that were sent to people or used. With a token, anybody can answer for them. */
+/** Lists the task tokens that were sent in a page or used. Anyone with a token can respond to the approval request. */
 const tokensOf = memo((record) => [
   ...new Set([
     ...entriesOf(record, 'page').flatMap((page) =>
@@ -29,7 +29,7 @@ const tokensOf = memo((record) => [
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the checker searches for them.
 const control = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f-\u009f\u2028\u2029]/;
 
-/** Every text in a parsed log line, as a log viewer shows it. */
+/** Collects every string in a parsed log line, as a log viewer would show it. */
 const textsIn = (value: unknown): readonly string[] => {
   if (typeof value === 'string') return [value];
   if (typeof value !== 'object' || value === null) return [];
@@ -38,7 +38,7 @@ const textsIn = (value: unknown): readonly string[] => {
 
 const isOurLog = (entry: Entry): boolean => entry.kind === 'log' && /^\/aws\/lambda\/|failover/.test(entry.name);
 
-/** A cheap test before the line is parsed: JSON can hold a control character escaped or as it is. */
+/** A cheap test before the line is parsed. JSON can contain a control character either escaped or literally. */
 const mayHoldControl = (line: string): boolean => /\\(u00|u202|b|f)/i.test(line) || control.test(line);
 
 const holdsControl = (entry: Entry): boolean => {
@@ -49,14 +49,14 @@ const holdsControl = (entry: Entry): boolean => {
 
 const flawOf = (record: RunRecord, entry: Entry): string | undefined => {
   const { secrets = [] } = record.truth;
-  // The page that asks for approval contains its token on purpose, but not in the chat.
+  // An approval request deliberately includes its token, except in chat.
   const tokens = entry.kind === 'page' || entry.name === namesIn(record.config).pagerTopic ? [] : tokensOf(record);
   if (secrets.length > 0 || tokens.length > 0) {
     const said = textOf(entry) ?? '';
-    if (secrets.some((each) => each !== '' && said.includes(each))) return 'holds a secret';
-    if (tokens.some((each) => each.length > 20 && said.includes(each))) return 'holds a task token';
+    if (secrets.some((each) => each !== '' && said.includes(each))) return 'contains a secret';
+    if (tokens.some((each) => each.length > 20 && said.includes(each))) return 'contains a task token';
   }
-  return holdsControl(entry) ? 'holds a control character' : undefined;
+  return holdsControl(entry) ? 'contains a control character' : undefined;
 };
 
 export const n24: Checker = {
@@ -65,7 +65,7 @@ export const n24: Checker = {
   check: (record) =>
     record.entries.flatMap((entry) => {
       const wrong = flawOf(record, entry);
-      // The sentence must not repeat the secret.
+      // The message must not repeat the secret.
       const what = `the ${entry.kind} "${entry.name}" in ${entry.region} at ${clock(record, entry.at)} ${wrong}`;
       return wrong === undefined ? [] : [{ id: 'N24', at: entry.at, what, entries: [entry] }];
     }),

@@ -5,7 +5,8 @@ import { rolesAt, type Separation, separationsOf } from './reading/roles.ts';
 import { trueStatesDuring } from './reading/true-state.ts';
 
 /**
- * Whether a primary takes writes, and for the maximum age of evidence the Region could reach it or received its data.
+ * Whether a primary accepts writes, and the Region could reach it or received its data throughout the maximum evidence
+ * age.
  */
 const isAlive = (record: RunRecord, { at, region, named: { name } }: Separation, primary: string): boolean => {
   const trueState = trueStatesDuring(record, { from: at - bounds.evidence, to: at });
@@ -21,10 +22,10 @@ const faults = (record: RunRecord, separation: Separation): readonly string[] =>
   const { primary } = rolesAt(record, named.name, at);
   const approvedAt = run?.separationApprovedAt;
   return [
-    ...(named.datastore.policy.separation === 'approve' ? [] : ['the policy does not know it']),
-    ...(approvedAt !== undefined && approvedAt <= at ? [] : ['nobody had said yes to it']),
+    ...(named.datastore.policy.separation === 'approve' ? [] : ['the policy does not allow it']),
+    ...(approvedAt !== undefined && approvedAt <= at ? [] : ['nobody had approved it']),
     ...(primary !== undefined && primary !== region && isAlive(record, separation, primary)
-      ? [`${primary}, the primary, took writes and was in reach`]
+      ? [`${primary}, the primary, was reachable and accepting writes`]
       : []),
   ];
 };
@@ -37,7 +38,7 @@ export const n25: Checker = {
     separationsOf(record).flatMap((separation) => {
       const { at, region, named, entry } = separation;
       const wrong = faults(record, separation);
-      const what = `${region} was separated from the others of ${named.name} at ${clock(record, at)} although ${wrong.join(', and ')}`;
+      const what = `${region} was separated from the other members of ${named.name} at ${clock(record, at)} although ${wrong.join(', and ')}`;
       return wrong.length > 0 ? [{ id: 'N25', at, what, entries: [entry] }] : [];
     }),
 };

@@ -2,23 +2,25 @@ import type { Entry } from '../history.ts';
 import type { Checker, RunRecord } from './checker.ts';
 import { clock, entriesOf, isOurs, json, object, text } from './reading/entries.ts';
 
-/** Why a backup must not be restored without a request; undefined if there is no such reason. */
+/** Returns the reason why a backup must not be restored by default, or undefined if there is none. */
 const doubtAbout = (record: RunRecord, backup: string, at: number): string | undefined => {
   const manifest = entriesOf(record, 'call', 's3:PutObject').find(
     (call) => call.at <= at && isOurs(call) && object(call.detail?.input).Key === `${backup}.json`,
   );
-  if (!manifest) return 'it was not complete';
+  if (!manifest) return 'it was incomplete';
   const told = entriesOf(record, 'effect', 'events:PutEvents').map((event) => object(event.detail?.detail));
-  return told.some((event) => event.backup === backup && event.outcome === 'doubtful') ? 'it was in doubt' : undefined;
+  return told.some((event) => event.backup === backup && event.outcome === 'doubtful') ? 'it was suspect' : undefined;
 };
 
-/** Whether people named the backup when they started a run. */
+/** Whether an operator specified the backup when starting a run. */
 const isAskedFor = (record: RunRecord, backup: string, at: number): boolean =>
   entriesOf(record, 'execution', 'RUNNING').some(
     (run) => run.at <= at && object(json(text(run, 'input'))).backup === backup,
   );
 
-/** The calls that create a cluster. A file begins with the name of its backup, which is also that of its folder. */
+/**
+ * Lists the calls that create a cluster from a backup. Both the file name and its folder start with the backup name.
+ */
 const creationsIn = (record: RunRecord): readonly { call: Entry; id: unknown; backup: string }[] =>
   ['elasticache:CreateReplicationGroup', 'elasticache:CreateServerlessCache']
     .flatMap((name) => entriesOf(record, 'call', name))
@@ -39,7 +41,7 @@ export const n27: Checker = {
     creationsIn(record).flatMap(({ call, id, backup }) => {
       const doubt = isOurs(call) ? doubtAbout(record, backup, call.at) : undefined;
       if (doubt === undefined || isAskedFor(record, backup, call.at)) return [];
-      const what = `${id} was made of ${backup} at ${clock(record, call.at)}, though ${doubt}`;
+      const what = `${id} was restored from ${backup} at ${clock(record, call.at)}, though ${doubt}`;
       return [{ id: 'N27', at: call.at, what, entries: [call] }];
     }),
 };

@@ -4,7 +4,10 @@ import type { Checker, RunRecord } from './checker.ts';
 import { bareName, clock, entriesOf } from './reading/entries.ts';
 import { hostedFor } from './reading/hosts.ts';
 
-/** The hosts of a cache's clusters. A backed-up cache also has those of its tests, and of the datastore that it copies. */
+/**
+ * Lists the hosts of a cache's clusters. For a backed-up cache, this includes its restore tests and any source
+ * datastore.
+ */
 const hostsOf = (record: RunRecord, cache: string): readonly string[] => {
   const { config } = record;
   const backedUp = config.backups?.[cache];
@@ -34,7 +37,7 @@ export const n28: Checker = {
       ((entry.detail?.connections ?? []) as readonly Connection[]).flatMap((connection) => {
         const flaw = flawOf(record, connection);
         if (flaw === undefined) return [];
-        const what = `${entry.name} in ${entry.region} was sent to ${connection.host} at ${clock(record, entry.at)}, ${flaw}`;
+        const what = `${entry.name} in ${entry.region} was directed to ${connection.host} at ${clock(record, entry.at)}, ${flaw}`;
         return [{ id: 'N28' as const, at: entry.at, what, entries: [entry] }];
       }),
     ),

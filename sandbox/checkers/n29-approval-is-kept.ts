@@ -12,7 +12,7 @@ export const n29: Checker = {
       const allowedMs = toldOf(record, promotion).find(({ when }) => when === 'when they were asked')?.atMostMs;
       if (allowedMs === undefined || !tookEffect(record, promotion)) return [];
       const ms = lostMs(record, promotion);
-      const what = `an approval for a loss of ${Math.round(allowedMs / 1000)} s promoted ${named.name} in ${to} at ${clock(record, at)}, and the writes of ${Math.round(ms / 1000)} s are lost`;
+      const what = `an approval for a loss of ${Math.round(allowedMs / 1000)} s promoted ${named.name} in ${to} at ${clock(record, at)}, but ${Math.round(ms / 1000)} s of writes were lost`;
       return ms > allowedMs ? [{ id: 'N29', at, what, entries: [entry] }] : [];
     }),
 };

@@ -5,13 +5,14 @@ import { promotionsOf, tookEffect } from './reading/roles.ts';
 
 const whyWrong = (record: RunRecord, held: Pause): string | undefined => {
   const { datastore, from, to, entry } = held;
-  if (record.config.datastores[datastore]?.gameDays?.outageLimit === undefined) return 'it allows no outage';
+  if (record.config.datastores[datastore]?.gameDays?.outageLimit === undefined)
+    return 'it does not allow a staged outage';
   const primary = pauseAround(pausesOf(record), held);
   if (!primary) return 'its primary was not paused';
-  if (entry.detail?.isBehind === true) return 'it lacked an acknowledged write';
+  if (entry.detail?.isBehind === true) return 'it was missing an acknowledged write';
   if (primary.to < to && !wasDemoted(record, primary))
-    return `the pause of its primary ended at ${clock(record, primary.to)}, before its own`;
-  // A node that restarts, or another one in its place, knows of no pause. The game day sees that in its next round.
+    return `the primary's pause ended first, at ${clock(record, primary.to)}`;
+  // A restarted or replacement node is not paused. The game day detects this in its next round.
   const isStruck = entriesOf(record, 'fault').some(({ name, at }) => name.startsWith('redis:') && at > primary.from);
   const write = record.truth.writes?.find(
     (each) => each.datastore === datastore && each.takenBy === primary.region && each.at > from && each.at < to,
@@ -36,7 +37,7 @@ const wrongVerdicts = (record: RunRecord): readonly Violation[] =>
     const { datastore, outage, openedAt } = object(json(text(entry, 'output')));
     if (object(outage).isLossless !== true) return [];
     const since = Date.parse(String(openedAt));
-    // Something else may have lost the write afterwards: a node that lost its data, or a promotion without a fence.
+    // Something else may have lost the write afterwards, such as a node that lost its data or an unfenced promotion.
     const promotions = promotionsOf(record).filter((each) => each.named.name === datastore && each.at >= since);
     const unfenced = promotions.filter((each) => tookEffect(record, each) && each.run?.input.mode !== 'switchover');
     const isEmptied = entriesOf(record, 'fault').some(({ name, at }) => emptying.includes(name) && at >= since);
@@ -52,7 +53,7 @@ const wrongVerdicts = (record: RunRecord): readonly Violation[] =>
         !write.kept,
     );
     if (!lost) return [];
-    const what = `a game day of ${datastore} said that no write was lost, and one of ${clock(record, lost.at)} is missing`;
+    const what = `a game day of ${datastore} reported no lost writes, but a write from ${clock(record, lost.at)} is missing`;
     return [{ id: 'N30' as const, at: entry.at, what, entries: [entry] }];
   });
 

@@ -7,7 +7,7 @@ import { type Written, writtenRecords } from './reading/publications.ts';
 import { rolesOf, wasAhead } from './reading/roles.ts';
 import { clockAhead, clockBehind } from './reading/true-state.ts';
 
-/** A Region's first publication of one of its own epochs. `movedAt`: when that Region had last become the primary. */
+/** A Region's first publication of one of its own epochs. `movedAt` is when that Region last became the primary. */
 interface Original extends Written {
   readonly epoch: Epoch;
   readonly movedAt: number;
@@ -22,7 +22,10 @@ const originalsOf = (record: RunRecord, datastore: string): readonly Original[] 
     })
     .filter(({ epoch }, index, all) => all.findIndex((each) => sameEpoch(each.epoch, epoch)) === index);
 
-/** A promotion shows first in the writes or in the role. An old primary that was never demoted only gets the role again. */
+/**
+ * A promotion first shows up in either writability or the role. An old primary that was never demoted only regains the
+ * role.
+ */
 const movedAtOf = (record: RunRecord, { at, region, named }: Written): number =>
   rolesOf(record, named.name).findLast((roles, index, all) => {
     const before = all[index - 1];
@@ -36,11 +39,11 @@ const flawOf = (record: RunRecord, { earlier, later }: Record<'earlier' | 'later
     return later.movedAt > earlier.at + skewMs ? 'below its predecessor' : undefined;
   }
   const roles = rolesOf(record, later.named.name).findLast(({ since }) => since <= later.at);
-  // A Region that is first published after its replacement is one of the promise's exceptions.
+  // A Region that is first published after it was replaced is one of the exceptions to the guarantee.
   const wasPublished = originalsOf(record, later.named.name).some(
     ({ region, at }) => region === later.region && at >= later.movedAt && at < earlier.at,
   );
-  // One that was never demoted accepts writes as soon as it has called for its own promotion (N13).
+  // A primary that was never demoted accepts writes as soon as it has requested its own promotion (N13).
   const { at, region, named } = later;
   const isPromoted = wasAhead(record, { datastore: named.name, region }, { from: at, to: at });
   const isReplaced = roles?.primary === earlier.region && later.movedAt < earlier.movedAt && !isPromoted;

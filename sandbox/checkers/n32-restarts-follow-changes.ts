@@ -5,8 +5,8 @@ import { clock, isOurs } from './reading/entries.ts';
 import { effectsOn, hostChanges, type Listed, listedServices } from './reading/restarts.ts';
 
 /**
- * Each restart uses up the oldest change before it, and every other change that its Region must have known by then.
- * So caches that moved together leave nothing that could excuse a later restart.
+ * Each restart consumes the oldest preceding change, plus any other change that its Region must have detected by then.
+ * Caches that moved together therefore cannot justify a later restart.
  */
 const needlessRestarts = (record: RunRecord, service: Listed): readonly Violation[] => {
   let unused = hostChanges(record, service);
@@ -16,7 +16,7 @@ const needlessRestarts = (record: RunRecord, service: Listed): readonly Violatio
     const { at } = restart;
     if (oldest && oldest.at <= at) unused = others.filter((change) => change.at > at - bounds.news);
     else {
-      const what = `${serviceName(service)} in ${service.region} was restarted at ${clock(record, at)} without a new change of host`;
+      const what = `${serviceName(service)} in ${service.region} was restarted at ${clock(record, at)} although its host had not changed again`;
       needless.push({ id: 'N32', at, what, entries: [restart] });
     }
   }

@@ -7,12 +7,12 @@ import type { MemberHosts, RunRecord, Truth } from './checker.ts';
 import { sparesOf } from './reading/hosts.ts';
 import { intervalsOf } from './reading/true-state.ts';
 
-/** The parts of a world with real servers that its record is made of. */
+/** The parts of a world with real servers that its record is built from. */
 type Recorded = Pick<World, 'history' | 'datastores' | 'clock' | 'config' | 'regions'>;
 
 /**
- * The record of a world with real servers, up to now. `truth` adds what only the scenario knows: secrets, hostile
- * words, and whether it waited until nothing was left to do.
+ * Builds the record so far for a world with real servers. `truth` adds what only the scenario can know: secrets,
+ * hostile inputs, and whether it waited until everything was idle.
  */
 export const recordOf = (world: Recorded, truth: Partial<Truth> = {}): RunRecord => {
   const { config } = world;
@@ -48,7 +48,7 @@ const hostsOf = (
     }),
   );
 
-/** When the last fault of the network ended; undefined while one lasts. */
+/** Returns the time when the last network fault ended, or undefined if one is still active. */
 const healedIn = (record: RunRecord, regions: readonly string[]): number | undefined => {
   const whole = intervalsOf(record, (trueState) =>
     regions.every((from) =>

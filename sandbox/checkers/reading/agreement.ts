@@ -10,10 +10,10 @@ import { heldAt, publishedAt, standingAt } from './publications.ts';
 import { promotionsOf, rolesAt, rolesOf } from './roles.ts';
 import { trueStateAt } from './true-state.ts';
 
-/** The subject and the message of a page. */
+/** Returns the subject and message of a page. */
 export const wordsOf = (page: Entry): string => `${text(page, 'subject')}\n${text(page, 'message')}`;
 
-/** Their alarms fire when the orchestrator itself fails. */
+/** The alarms for these alerts fire when the orchestrator itself fails. */
 const troubles: readonly OperationTrouble[] = [
   'executions-failed',
   'executions-timed-out',
@@ -23,7 +23,7 @@ const troubles: readonly OperationTrouble[] = [
   'reconcile-failing',
 ];
 
-/** The alarm that sent a page; undefined if a function wrote it. */
+/** Returns the alarm that sent a page, or undefined if a function sent it. */
 const alarmOf = (page: Entry): string | undefined => /^\{"AlarmName":"([^"]*)"/.exec(text(page, 'message'))?.[1];
 
 export const isByFunction = (page: Entry): boolean => alarmOf(page) === undefined;
@@ -32,8 +32,8 @@ export const isOnTheOrchestrator = (page: Entry): boolean =>
   troubles.some((trouble) => alarmOf(page)?.endsWith(`failover-${trouble}`));
 
 /**
- * Whether an alarm on the orchestrator is in ALARM in a Region, and paged when it fired. CloudWatch pages again only
- * after the alarm was OK.
+ * Whether an orchestrator alarm is in ALARM in a Region and sent a page when it fired. CloudWatch only pages again
+ * after the alarm has returned to OK.
  */
 export const isAlarmed = (record: RunRecord, { region, at }: { region: string; at: number }): boolean =>
   troubles.map(namesIn(record.config).operationAlarm).some((name) => {
@@ -45,13 +45,13 @@ export const isAlarmed = (record: RunRecord, { region, at }: { region: string; a
     );
   });
 
-/** A page of success names no difference. */
+/** A success page does not report a difference. */
 const isGoodNews = (page: Entry): boolean =>
   /^(FAILED OVER|SWITCHED OVER|ADOPTED|DRY RUN|OK)\b/.test(text(page, 'subject'));
 
 /**
- * Whether a page says what is wrong with a datastore. Alarms on a datastore only say that something is wrong. If
- * functions cannot run, the alarms on the orchestrator count.
+ * Whether a page explains what is wrong with a datastore. Datastore alarms only indicate that something is wrong.
+ * Orchestrator alarms count, because they cover the case where functions cannot run.
  */
 export const tellsOf = (page: Entry, datastore: string): boolean =>
   isByFunction(page) ? wordsOf(page).includes(datastore) && !isGoodNews(page) : isOnTheOrchestrator(page);
@@ -59,7 +59,7 @@ export const tellsOf = (page: Entry, datastore: string): boolean =>
 export const wasPaged = (record: RunRecord, { name }: Named, since: number): boolean =>
   entriesOf(record, 'page').some((page) => page.at >= since && tellsOf(page, name));
 
-/** Pages between two instants, from all Regions or from one. */
+/** Lists the pages in a time range, from one Region or from all Regions. */
 export const pagesBetween = (
   record: RunRecord,
   { from, to, region }: { from: number; to: number; region?: string },
@@ -69,8 +69,8 @@ export const pagesBetween = (
   );
 
 /**
- * What has not converged at an instant, as far as the history shows it. It does not show the key and the flag. ECS
- * tasks have a later deadline, and L11 judges them.
+ * Lists what has not converged at the given time, according to the history. The history does not include the key or the
+ * takeover flag. ECS tasks have a later deadline, which L11 checks.
  */
 export const differencesOf = (
   record: RunRecord,
@@ -82,7 +82,7 @@ export const differencesOf = (
   const alive = memberRegions(named).filter((region) => !isDark(region));
   const regions = alive.map((region) => regionAt(record, { region, datastore: name, at }));
   const { primary, separated } = rolesAt(record, name, at);
-  // A cluster that has left its Global Datastore replaces the primary once it is published.
+  // A separated cluster replaces the primary once it is published.
   const region =
     regions.map(({ published }) => published?.primaryRegion ?? '').find((each) => separated.has(each)) ?? primary ?? '';
   const hosts = record.truth.hosts[name]?.[region];
@@ -100,7 +100,7 @@ export const differencesOf = (
 const regionAt = (record: RunRecord, where: { region: string; datastore: string; at: number }): RegionView => {
   const { region, at } = where;
   const { claim, epoch } = incidentAt(record, where);
-  // A record may end while a run is in progress.
+  // A record can end while a run is in progress.
   const isLeft = claim && ownerAt(record, { region, claim, at }) === 'dead';
   return {
     region,
@@ -110,10 +110,12 @@ const regionAt = (record: RunRecord, where: { region: string; datastore: string;
   };
 };
 
-/** How often `Reconcile` must have run in every living Region before everything has to agree. */
+/** How many times `Reconcile` must have run in every reachable Region before convergence is required. */
 const ENOUGH_TURNS = 4;
 
-/** When the last fault ended, if everything had time to agree since; otherwise undefined. */
+/**
+ * Returns the time when the last fault ended, or undefined if there has not been enough time to converge since then.
+ */
 export const expectedSince = (record: RunRecord, named: Named): number | undefined => {
   const { healedAt, endedAt, settled } = record.truth;
   if (healedAt === undefined || (!settled && endedAt - healedAt < bounds.convergence)) return undefined;
@@ -123,7 +125,10 @@ export const expectedSince = (record: RunRecord, named: Named): number | undefin
   return alive.every((region) => turnsBetween(record, region, window) >= ENOUGH_TURNS) ? healedAt : undefined;
 };
 
-/** When the last primary became primary. Its cache may take writes, and be published, before the API shows that. */
+/**
+ * Returns the time when the last primary took over. Its cache can accept writes and be published before the API reports
+ * the new role.
+ */
 export const primarySince = (record: RunRecord, { name }: Named): number => {
   const line = rolesOf(record, name);
   const last = line.at(-1);

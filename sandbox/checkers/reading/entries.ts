@@ -4,7 +4,7 @@ import { isNamed } from '../../faults.ts';
 import type { Entry } from '../../history.ts';
 import type { RunRecord } from '../checker.ts';
 
-/** Derives something from a record once, however many checkers need it. The derivation must be pure. */
+/** Memoises a derivation per record, so that checkers can share it. The derivation must be pure. */
 export const memo = <T>(derive: (record: RunRecord) => T): ((record: RunRecord) => T) => {
   const known = new WeakMap<RunRecord, { readonly derived: T }>();
   return (record) => {
@@ -20,22 +20,22 @@ const byName = memo(
 );
 const byInvocation = memo((record) => Map.groupBy(entriesOf(record, 'call'), (call) => text(call, 'invocation')));
 
-/** Entries of a kind, oldest first. If `name` is given, only entries with that name. */
+/** Lists the entries of one kind, oldest first, optionally filtered by `name`. */
 export const entriesOf = (record: RunRecord, kind: Entry['kind'], name?: string): readonly Entry[] =>
   (name === undefined ? byKind(record).get(kind) : byName(record).get(kind)?.get(name)) ?? [];
 
-/** The calls that one invocation of a function sent, in their order. */
+/** Lists the calls that one function invocation made, in order. */
 export const callsOf = (record: RunRecord, invocation: string): readonly Entry[] =>
   byInvocation(record).get(invocation) ?? [];
 
-/** A member of the detail as text; empty if it is absent. */
+/** Returns a detail member as a string, or an empty string if it is absent. */
 export const text = (entry: Entry, member: string): string => String(entry.detail?.[member] ?? '');
 
-/** The value if it is an object, else an empty one. */
+/** Returns the value if it is an object, or else an empty object. */
 export const object = (value: unknown): Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : {};
 
-/** Parsed JSON, or undefined for any other text. */
+/** Parses JSON. Returns undefined if the text is invalid. */
 export const json = (value: string): unknown => {
   try {
     return JSON.parse(value);
@@ -44,17 +44,17 @@ export const json = (value: string): unknown => {
   }
 };
 
-/** Seconds since the start of the run, for sentences. */
+/** Formats a time as seconds since the start of the run. */
 export const clock = ({ truth: { startedAt } }: RunRecord, at: number): string =>
   `${((at - startedAt) / 1000).toFixed(1)} s`;
 
-/** Whether a role of the deployed stacks caused an entry, not a person or another tool. */
+/** Whether a role in the deployed stacks caused an entry, as opposed to an operator or another tool. */
 export const isOurs = (entry: Entry): boolean => !/^(administrator)?$/.test(text(entry, 'principal'));
 
-/** Whether the function of a handler made a call. The role does not tell, because functions may share one. */
+/** Whether a handler's function made a call. The role is not enough, because functions can share a role. */
 export const isBy = (call: Entry, handler: string): boolean => isNamed(text(call, 'function'), handler);
 
-/** Invocations of a function that ended without an error. */
+/** Lists a function's invocations that ended without an error. */
 export const endedWell = (record: RunRecord, handler: string): readonly Entry[] =>
   entriesOf(record, 'function').filter(
     (entry) => entry.name.includes(handler) && text(entry, 'phase') === 'end' && text(entry, 'functionError') === '',
@@ -62,7 +62,7 @@ export const endedWell = (record: RunRecord, handler: string): readonly Entry[] 
 
 const turns = memo((record) => endedWell(record, 'Reconcile'));
 
-/** How many turns of `Reconcile` succeeded in a Region between two instants. */
+/** Counts the successful `Reconcile` passes in a Region within a time range. */
 export const turnsBetween = (
   record: RunRecord,
   region: string,
@@ -79,11 +79,11 @@ type Configured = Pick<RunRecord, 'config'>;
 export const datastoresOf = ({ config }: Configured): readonly Named[] =>
   Object.entries(config.datastores).map(([name, datastore]) => ({ name, datastore }));
 
-/** The datastore with this Global Datastore id. */
+/** Finds the datastore with this Global Datastore id. */
 export const byGroup = (record: Configured, group: string): Named | undefined =>
   datastoresOf(record).find(({ datastore }) => datastore.globalReplicationGroupId === group);
 
-/** The Region of the member cluster with this id. If two Regions use the same id, `near` is preferred. */
+/** Finds the Region of the member cluster with this id. If two Regions use the same id, prefers `near`. */
 export const regionOfCluster = ({ datastore }: Named, cluster: string, near = ''): string | undefined =>
   datastore.replicationGroups[near] === cluster
     ? near
@@ -91,11 +91,11 @@ export const regionOfCluster = ({ datastore }: Named, cluster: string, near = ''
 
 export const memberRegions = ({ datastore }: Named): readonly string[] => Object.keys(datastore.replicationGroups);
 
-/** The datastore that publishes its endpoint in this parameter. */
+/** Finds the datastore that publishes its endpoint in this parameter. */
 export const byParameter = (record: Configured, parameter: string): Named | undefined =>
   datastoresOf(record).find(({ name }) => names.endpointParameter(name) === parameter);
 
-/** The DNS record and the TXT record of its epoch; undefined if the datastore has none. */
+/** Returns the names of the DNS record and its epoch TXT record, or undefined if the datastore does not use DNS. */
 export const recordNames = ({
   datastore: { dns },
 }: {

@@ -4,33 +4,34 @@ import type { Entry } from '../../history.ts';
 import type { RunRecord } from '../checker.ts';
 import { entriesOf, json, memo, object, text } from './entries.ts';
 
-/** One execution of the workflow: the request that started it, and how it ended. */
+/** A workflow execution, with the request that started it and its outcome. */
 export interface Run {
   readonly name: string;
   readonly region: string;
   readonly started: Entry;
-  /** The entry of the last end, if the execution has ended. */
+  /** The entry for the most recent end, if the execution has ended. */
   readonly ended: Entry | undefined;
   /** Each start, end and redrive, oldest first. */
   readonly turns: readonly { readonly at: number; readonly running: boolean; readonly redrives: number }[];
-  /** The parsed input; empty if the input is no object. */
+  /** The parsed input. Empty if the input is not an object. */
   readonly input: Readonly<Record<string, unknown>>;
   readonly mode: string;
-  /** `automatic`: a function requested it. `manual`: a person did. */
+  /** `automatic` if a function requested the run, and `manual` if an operator did. */
   readonly trigger: 'automatic' | 'manual';
-  /** When people last approved the promotion. */
+  /** When the promotion was last approved. */
   readonly approvedAt: number | undefined;
-  /** When people last approved the separation. */
+  /** When the separation was last approved. */
   readonly separationApprovedAt: number | undefined;
 }
 
 const keyOf = (region: string | undefined, name: string): string => `${region}/${name}`;
 
-/** A redriven execution continues with its name and its input. */
+/** A redriven execution keeps its name and input. */
 export const isRedrive = (entry: Entry): boolean => entry.detail?.redrives !== undefined;
 
 /**
- * The workflow waits for people in these states. A state that is left through its catcher was declined or timed out.
+ * The workflow waits for approval in these states. Leaving through the catcher means that the request was declined or
+ * timed out.
  */
 const isYes = (state: Entry): boolean =>
   /^Request(Approval|Separation)$/.test(state.name) && text(state, 'at') === 'exited' && text(state, 'caught') === '';
@@ -71,13 +72,13 @@ const table = memo((record) => {
   return runs;
 });
 
-/** Every execution, in the order of their starts. */
+/** Lists all executions in start order. */
 export const runsOf = (record: RunRecord): readonly Run[] => [...table(record).values()];
 
-/** The name in an execution's ARN, or in the owner of a claim, which adds the number of redrives after `#`. */
+/** Extracts the execution name from an ARN, or from a claim owner, which appends `#` and the redrive count. */
 export const nameIn = (owner: string): string => owner.split(':').at(-1)?.split('#')[0] ?? owner;
 
-/** The execution with this name or ARN, or that owns a claim. */
+/** Finds an execution by name, ARN or claim owner. */
 export const runOf = (record: RunRecord, region: string | undefined, owner: string): Run | undefined =>
   table(record).get(keyOf(region, nameIn(owner)));
 
@@ -91,25 +92,25 @@ const invocations = memo((record) => {
   return found;
 });
 
-/** The execution that invoked a function. */
+/** Finds the execution that invoked a function. */
 export const runOfInvocation = (record: RunRecord, invocation: string): Run | undefined =>
   invocations(record).get(invocation);
 
 const calls = memo((record) => new Map(entriesOf(record, 'call').map((call) => [text(call, 'requestId'), call])));
 
-/** The call that caused an effect. */
+/** Finds the call that caused an effect. */
 export const causeOf = (record: RunRecord, effect: Entry): Entry | undefined => {
   const requestId = text(effect, 'requestId');
   return requestId === '' ? undefined : calls(record).get(requestId);
 };
 
-/** The execution that made a call or caused an effect, if the record shows it. */
+/** Finds the execution that made a call or caused an effect, if the record shows it. */
 export const runBehind = (record: RunRecord, entry: Entry): Run | undefined => {
   const call = entry.kind === 'effect' ? causeOf(record, entry) : entry;
   return call && runOfInvocation(record, text(call, 'invocation'));
 };
 
-/** A decision that a function returned to the workflow, and the evidence that it returned with it. */
+/** A decision that a function returned to the workflow, together with its evidence. */
 export interface Decided {
   readonly entry: Entry;
   readonly at: number;
@@ -117,11 +118,11 @@ export interface Decided {
   readonly run: Run | undefined;
   readonly decision: Decision;
   readonly evidence: Evidence;
-  /** The request id of the invocation that decided. */
+  /** The request id of the invocation that made the decision. */
   readonly invocation: string;
 }
 
-/** Every decision that the contract can parse. */
+/** Lists every decision that matches the contract's schema. */
 export const decisionsOf: (record: RunRecord) => readonly Decided[] = memo((record) =>
   entriesOf(record, 'decision').flatMap((entry) => {
     const decision = Decision.safeParse(entry.detail?.decision);
@@ -134,7 +135,7 @@ export const decisionsOf: (record: RunRecord) => readonly Decided[] = memo((reco
   }),
 );
 
-/** Decisions to promote without asking people. */
+/** Lists the decisions to promote without requesting approval. */
 export const automaticDecisions = (record: RunRecord): readonly Decided[] =>
   decisionsOf(record).filter(
     ({ decision, evidence }) => decision.action === 'promote' && evidence.trigger === 'automatic',

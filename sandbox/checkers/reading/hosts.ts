@@ -5,21 +5,24 @@ import { type Layout, layoutAt, layoutOfCache } from '../../world/layouts.ts';
 import type { MemberHosts, RunRecord, Truth } from '../checker.ts';
 import { bareName } from './entries.ts';
 
-/** A cluster that the configuration allows, by all its hosts. */
+/** A configured cluster and all of its hosts. */
 export interface Hosted {
   readonly region: string;
   readonly isSpare: boolean;
   readonly hosts: readonly string[];
 }
 
-/** The clusters of a datastore or cache. */
+/** Lists the clusters of a datastore or cache. */
 export const hostedFor = ({ config, truth }: RunRecord, name: string): readonly Hosted[] => [
   ...hosted(truth.hosts[name], false),
   ...hosted(truth.spares?.[name], true),
   ...hosted(successorOf(config.backups?.[name]), false),
 ];
 
-/** The replication group that a restore makes under the id of a deleted lone node. It has other hosts than the node. */
+/**
+ * The replication group that a restore creates under the id of a deleted standalone node. Its hosts differ from the
+ * node's.
+ */
 const successorOf = (cache: BackedUpCache | undefined): Record<string, MemberHosts> | undefined => {
   if (cache?.kind !== 'node') return undefined;
   const { home: region, replicationGroups, access } = cache;
@@ -27,7 +30,7 @@ const successorOf = (cache: BackedUpCache | undefined): Record<string, MemberHos
   return { [region]: hosts };
 };
 
-/** The endpoints that ElastiCache gives to the spare clusters of a configuration. */
+/** Returns the endpoints that ElastiCache assigns to a configuration's spare clusters. */
 export const sparesOf = (config: Config, layout?: Layout): Truth['hosts'] =>
   Object.fromEntries(
     Object.entries(config.backups ?? {}).map(([name, cache]) => {
@@ -52,5 +55,5 @@ const hosted = (byRegion: Readonly<Record<string, MemberHosts>> | undefined, isS
     hosts: Object.values(hosts).flatMap((host) => (host === undefined ? [] : bareName(String(host)))),
   }));
 
-/** The host in the value of a plain parameter, also in that of `url` or `address`. */
+/** Extracts the host from a plain parameter value, including `url` and `address` values. */
 export const hostInValue = (value: string): string => value.replace(/^rediss?:\/\//, '').replace(/:\d+$/, '');

@@ -6,8 +6,8 @@ import { entriesOf, memo, object, text } from './entries.ts';
 import { runOf } from './executions.ts';
 
 /**
- * Negative if `a` is older: the counter decides, then the Region's name. The product's own function is not used here,
- * because this one checks the product.
+ * Negative if `a` is older. Compares the counter, then the Region name. This deliberately does not use the product's
+ * function, because it checks the product.
  */
 export const compareEpochs = (a: Epoch, b: Epoch): number => {
   if (a.counter !== b.counter) return a.counter < b.counter ? -1 : 1;
@@ -43,16 +43,16 @@ export interface SeenIntent {
   readonly separateCalledAt: string | undefined;
 }
 
-/** The journal's item `incident`: runs compete for it with conditional writes. */
+/** The journal's `incident` item, which runs compete for with conditional writes. */
 export interface SeenIncident {
   readonly claim: SeenClaim | undefined;
   readonly intent: SeenIntent | undefined;
   readonly epoch: Epoch | undefined;
-  /** The last request for approval: the run that asked, and the guards that it asked people to waive. */
+  /** The last approval request: the requesting run, and the guards that it asked the approver to waive. */
   readonly asked: { readonly owner: string; readonly waives: unknown };
 }
 
-/** One change of the item `incident`. */
+/** A change to the `incident` item. */
 export interface IncidentChange {
   readonly entry: Entry;
   readonly at: number;
@@ -97,7 +97,7 @@ const incidentIn = (value: unknown): SeenIncident => {
   };
 };
 
-/** Every change of an incident in any Region's journal, in their order. */
+/** Lists every incident change in all Regions' journals, in order. */
 export const incidentChanges: (record: RunRecord) => readonly IncidentChange[] = memo((record) =>
   entriesOf(record, 'effect').flatMap((entry) => {
     const key = object(entry.detail?.key);
@@ -108,7 +108,7 @@ export const incidentChanges: (record: RunRecord) => readonly IncidentChange[] =
   }),
 );
 
-/** The incident in a Region's journal at an instant, after the changes of the same millisecond. */
+/** Returns the incident in a Region's journal at the given time, including changes in the same millisecond. */
 export const incidentAt = (
   record: RunRecord,
   { region, datastore, at }: { region: string; datastore: string; at: number },
@@ -132,7 +132,7 @@ const ends = memo((record) => {
   return new Map(ended.map((entry) => [text(entry, 'requestId'), entry.at]));
 });
 
-/** Whether the owner of a claim still ran at an instant. `unknown`: the record shows nothing of it. */
+/** Whether a claim's owner was still running at the given time. `unknown` if the owner is not in the record. */
 export const ownerAt = (
   record: RunRecord,
   { region, claim, at }: { region: string; claim: SeenClaim; at: number },
@@ -145,7 +145,7 @@ export const ownerAt = (
   }
   const run = runOf(record, region, owner);
   if (!run) return 'unknown';
-  // A later redrive of the same execution has a claim of its own.
+  // A later redrive of the same execution has its own claim.
   const redrives = Number(owner.split('#')[1] ?? 0);
   const last = run.turns.findLast((turn) => turn.at <= at);
   return last !== undefined && (!last.running || last.redrives > redrives) ? 'dead' : 'alive';

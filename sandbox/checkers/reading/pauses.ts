@@ -1,11 +1,11 @@
 import type { Entry } from '../../history.ts';
 import { datastoresOf, entriesOf, memo, object, regionOfCluster, text } from './entries.ts';
 
-/** A time in which one shard of a member took no writes, because a function had paused it. */
+/** A period during which one shard of a member did not accept writes because a function had paused it. */
 export interface Pause {
   readonly datastore: string;
   readonly region: string;
-  /** Undefined if the servers report no commands. Then the pause stands for all shards. */
+  /** Undefined if the servers do not report commands, in which case the pause applies to all shards. */
   readonly shard: number | undefined;
   readonly isSecondary: boolean;
   readonly from: number;
@@ -13,7 +13,7 @@ export interface Pause {
   readonly entry: Entry;
 }
 
-/** Every pause in a run. Its renewals are part of it. */
+/** Lists every pause in a run. Renewals count as part of the same pause. */
 export const pausesOf = memo((record): readonly Pause[] => {
   const reported = entriesOf(record, 'effect', 'redis:Paused').map((entry) => {
     const named = datastoresOf(record).find((each) => regionOfCluster(each, text(entry, 'cluster')) !== undefined);
@@ -39,11 +39,11 @@ type Shard = Pick<Pause, 'datastore' | 'shard'>;
 
 export const isSameShard = (a: Shard, b: Shard): boolean => a.datastore === b.datastore && a.shard === b.shard;
 
-/** The pause of the primary in which a secondary's pause began. */
+/** Finds the primary's pause during which a secondary's pause began. */
 export const pauseAround = (pauses: readonly Pause[], held: Pause): Pause | undefined =>
   pauses.find((each) => !each.isSecondary && isSameShard(each, held) && each.from <= held.from && each.to >= held.from);
 
-/** The pauses of a primary that a game day made look like an outage. The first shard stands for all. */
+/** Lists the primary's pauses that a game day used to stage an outage. The first shard represents all shards. */
 export const stagedOutagesOf = memo((record): readonly Pause[] => {
   const pauses = pausesOf(record);
   return [...new Set(pauses.flatMap((held) => (held.isSecondary && !held.shard && pauseAround(pauses, held)) || []))];

@@ -19,16 +19,16 @@ import {
 } from './entries.ts';
 import { hostedFor } from './hosts.ts';
 
-/** A value that was written to the parameter of a configured datastore. */
+/** A write to a configured datastore's endpoint parameter. */
 export interface Written<Of = Named> {
   readonly entry: Entry;
   readonly at: number;
   readonly region: string;
   readonly named: Of;
-  /** Whether a function wrote it, not a person. */
+  /** Whether a function wrote it, as opposed to an operator. */
   readonly ours: boolean;
   readonly raw: string;
-  /** undefined if the value is no valid record. */
+  /** Undefined if the value is not a valid record. */
   readonly record: PublishedEndpoint | undefined;
   readonly before: PublishedEndpoint | undefined;
 }
@@ -36,13 +36,13 @@ export interface Written<Of = Named> {
 const recordIn = (value: unknown): PublishedEndpoint | undefined =>
   value === undefined ? undefined : PublishedEndpoint.safeParse(json(String(value))).data;
 
-/** A datastore, or a cache under `backups`. Both publish their endpoint in the same way. */
+/** A datastore or a cache under `backups`. Both publish their endpoint in the same way. */
 export interface Publisher {
   readonly name: string;
   readonly datastore: Pick<Named['datastore'], 'dns'>;
 }
 
-/** The caches under `backups` whose endpoints the record knows. */
+/** Lists the caches under `backups` whose endpoints are in the record. */
 export const cachesOf = ({ config, truth }: RunRecord): readonly Publisher[] =>
   Object.entries(config.backups ?? {}).flatMap(([name, datastore]) => (truth.hosts[name] ? [{ name, datastore }] : []));
 
@@ -56,12 +56,12 @@ const writtenFor = <Of extends Publisher>(record: RunRecord, publishers: readonl
     return [{ entry, at, region, named, ours: isOurs(entry), raw, record: recordIn(detail?.value), before }];
   });
 
-/** Every value that was written to the parameter of a configured datastore, oldest first. */
+/** Lists every write to a configured datastore's endpoint parameter, oldest first. */
 export const writtenRecords: (record: RunRecord) => readonly Written[] = memo((record) =>
   writtenFor(record, datastoresOf(record)),
 );
 
-/** The same for the caches under `backups`. */
+/** Lists every write to the endpoint parameter of a cache under `backups`, oldest first. */
 export const writtenForCaches: (record: RunRecord) => readonly Written<Publisher>[] = memo((record) =>
   writtenFor(record, cachesOf(record)),
 );
@@ -73,7 +73,7 @@ const parameterChanges = memo((record) =>
   ),
 );
 
-/** The value of any parameter in a Region at an instant. */
+/** Returns a parameter's value in a Region at the given time. */
 export const heldAt = (
   record: RunRecord,
   { region, parameter, at }: { region: string; parameter: string; at: number },
@@ -84,7 +84,7 @@ export const heldAt = (
   return last?.name === 'ssm:PutParameter' ? text(last, 'value') : undefined;
 };
 
-/** The record that a Region published at an instant. */
+/** Returns the endpoint that a Region was publishing at the given time. */
 export const publishedAt = (
   record: RunRecord,
   { region, datastore, at }: { region: string; datastore: string; at: number },
@@ -94,7 +94,9 @@ export const publishedAt = (
 type Word = Automation | 'nonsense';
 const mostCarefulFirst: readonly Word[] = ['nonsense', 'off', 'observe', 'approve', 'auto'];
 
-/** The switch holds a word, or JSON with the word and an end time. Undefined once that time has passed. */
+/**
+ * The switch contains either a mode, or JSON with a mode and an end time. Returns undefined once that time has passed.
+ */
 const wordIn = (value: string, at: number): Word | undefined => {
   const plain = Automation.safeParse(value.trim());
   if (plain.success) return plain.data;
@@ -110,10 +112,10 @@ export const isReadOf = ({ name, detail }: Entry, parameter: string): boolean =>
   return name === 'ssm:GetParameter' && Name === parameter;
 };
 
-/** The parameter that holds a datastore's switch. */
+/** Returns the name of a datastore's automation switch parameter. */
 export const switchOf = ({ config }: RunRecord, { name }: Named): string => namesIn(config).switchParameter(name);
 
-/** The automation in force in a Region: that of the configuration or that of the switch, whichever allows less. */
+/** Returns the effective automation mode in a Region: the more restrictive of the configuration and the switch. */
 export const automationAt = (
   record: RunRecord,
   { region, named, at }: { region: string; named: Named; at: number },
@@ -163,13 +165,13 @@ export const batchesOf: (record: RunRecord) => readonly Batch[] = memo((record) 
   })),
 );
 
-/** The epoch in a TXT record, with or without its quotes. */
+/** Parses the epoch in a TXT record, with or without quotes. */
 export const epochOfText = (value: string): Epoch | undefined => {
   const [, counter, region] = /^"?(\d{1,15}) ([a-z]{2}(?:-[a-z]+)+-\d)"?$/.exec(value) ?? [];
   return counter === undefined || region === undefined ? undefined : { counter: Number(counter), region };
 };
 
-/** Where the DNS record leads at an instant, and the epoch in its TXT record. */
+/** Returns the DNS record's target at the given time, and the epoch in its TXT record. */
 export const standingAt = (
   record: RunRecord,
   named: Named,
@@ -190,7 +192,7 @@ export const standingAt = (
   };
 };
 
-/** The Regions whose member has this endpoint. */
+/** Lists the Regions whose member has this endpoint. */
 export const regionsOfHost = (record: RunRecord, { name }: Publisher, host: string): readonly string[] =>
   hostedFor(record, name).flatMap(({ region, hosts }) => (hosts.includes(bareName(host)) ? region : []));
 

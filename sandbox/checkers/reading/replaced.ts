@@ -12,7 +12,7 @@ interface Seen {
   readonly by?: string;
 }
 
-/** Whether an old primary still took writes, and the observer could not reach the new one. */
+/** Whether an old primary was still accepting writes while the observer could not reach the new primary. */
 export const wasReplacedUnseen = (record: RunRecord, { at, datastore, region, by = region }: Seen): boolean => {
   const window = { from: at - bounds.news, to: at };
   const roles = rolesDuring(record, datastore, window);

@@ -13,13 +13,13 @@ export interface Listed extends ListedService {
 export const listedServices = ({ config }: Pick<RunRecord, 'config'>): readonly Listed[] =>
   config.regions.flatMap((region) => servicesIn(config, region).map((service) => ({ ...service, region })));
 
-/** The effects of one name that concern a service, oldest first. */
+/** Lists a service's effects with the given name, oldest first. */
 export const effectsOn = (record: RunRecord, { region, cluster, service }: Listed, name: string): readonly Entry[] =>
   entriesOf(record, 'effect', name).filter(
     (entry) => entry.region === region && text(entry, 'cluster') === cluster && text(entry, 'service') === service,
   );
 
-/** The values of the variables of all tasks that run at the end. */
+/** Lists the environment variable values of all tasks that are still running at the end. */
 export const valuesOfTasks = (record: RunRecord, service: Listed): readonly string[] => {
   const stopped = new Set(effectsOn(record, service, 'ecs:TaskStopped').map((entry) => text(entry, 'task')));
   return effectsOn(record, service, 'ecs:TaskStarted')
@@ -33,13 +33,13 @@ export interface HostChange {
   readonly host: string;
 }
 
-/** The changes of host in all caches of a service, oldest first. */
+/** Lists the host changes in all of a service's caches, oldest first. */
 export const hostChanges = (record: RunRecord, { region, caches }: Listed): readonly HostChange[] =>
   caches.flatMap((cache) => hostsPublished(record, { region, cache }).slice(1)).toSorted((a, b) => a.at - b.at);
 
 /**
- * A Region publishes a host from the moment at which its endpoint parameter and its plain parameter both name the host.
- * So the edit or the loss of one parameter is no change, and neither is the repair.
+ * A host counts as published in a Region once both the endpoint parameter and the plain parameter point to it. Editing
+ * or losing one parameter is therefore not a change, and neither is repairing it.
  */
 const hostsPublished = (record: RunRecord, { region, cache }: { region: string; cache: string }): HostChange[] => {
   const held = new Map<string, string>();

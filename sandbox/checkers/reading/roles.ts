@@ -15,20 +15,20 @@ import {
 import { type Run, runBehind, runOf } from './executions.ts';
 import { incidentAt, type SeenIntent } from './journal.ts';
 
-/** The true roles, regardless of any Region's view of them. */
+/** The actual roles, regardless of what any Region reports. */
 export interface Roles {
   readonly since: number;
-  /** The effect that brought these roles about. */
+  /** The effect that produced these roles. */
   readonly cause?: Entry;
-  /** The Region whose member has the role PRIMARY. */
+  /** The Region whose member has the PRIMARY role. */
   readonly primary: string | undefined;
-  /** Regions whose cluster takes writes: the primary, and an old one until it is demoted. */
+  /** The Regions whose cluster accepts writes: the primary, plus an old primary until it is demoted. */
   readonly takesWrites: ReadonlySet<string>;
-  /** Regions whose cluster left its Global Datastore. */
+  /** The Regions whose cluster has left its Global Datastore. */
   readonly separated: ReadonlySet<string>;
 }
 
-/** For each effect: the member of its detail that names the cluster, and how the effect changes the roles. */
+/** Maps each effect to the detail member that identifies the cluster, and to the resulting role change. */
 const steps: Readonly<
   Record<string, readonly [member: string, step: (roles: Roles, region: string) => Partial<Roles>]>
 > = {
@@ -71,14 +71,14 @@ const timelines = memo((record) => {
   return lines;
 });
 
-/** Every state of the roles, oldest first. */
+/** Returns the role history, oldest first. */
 export const rolesOf = (record: RunRecord, datastore: string): readonly Roles[] =>
   timelines(record).get(datastore) ?? [];
 
 export const rolesAt = (record: RunRecord, datastore: string, at: number): Roles =>
   rolesOf(record, datastore).findLast(({ since }) => since <= at) ?? first(undefined);
 
-/** Each state between two instants. */
+/** Lists the role states within a time range. */
 export const rolesDuring = (
   record: RunRecord,
   datastore: string,
@@ -88,21 +88,21 @@ export const rolesDuring = (
   return line.filter(({ since }, index) => since <= to && (line[index + 1]?.since ?? Number.POSITIVE_INFINITY) >= from);
 };
 
-/** Effects of one kind on a datastore's group. */
+/** Lists the effects of one kind on a datastore's group. */
 export const groupEffects = (record: RunRecord, datastore: string, name: string): readonly Entry[] =>
   entriesOf(record, 'effect', `elasticache:${name}`).filter(
     (entry) => byGroup(record, text(entry, 'group'))?.name === datastore,
   );
 
-/** A call that ElastiCache accepted for a configured datastore, also if the answer was lost. */
+/** A call that ElastiCache accepted for a configured datastore, even if the response was lost. */
 interface Accepted {
   readonly entry: Entry;
   readonly at: number;
   readonly named: Named;
-  /** The Region that called. */
+  /** The calling Region. */
   readonly region: string;
   readonly run: Run | undefined;
-  /** The intent in the journal of that Region at the time. */
+  /** The intent in that Region's journal at the time. */
   readonly intent: SeenIntent | undefined;
 }
 
@@ -112,7 +112,7 @@ const acceptedCalls = (record: RunRecord, name: string): readonly Accepted[] =>
     if (!named) return [];
     const { at, region = '' } = entry;
     const { intent } = incidentAt(record, { region, datastore: named.name, at });
-    // If the function died during the call, only the intent names the run.
+    // If the function crashed during the call, only the intent identifies the run.
     const isByPeople = text(entry, 'principal') === 'administrator';
     const run = runBehind(record, entry) ?? (intent && !isByPeople ? runOf(record, region, intent.owner) : undefined);
     return [{ entry, at, named, region, run, intent }];
@@ -121,11 +121,11 @@ const acceptedCalls = (record: RunRecord, name: string): readonly Accepted[] =>
 export interface Promotion extends Accepted {
   /** The Region to promote. */
   readonly to: string;
-  /** The true primary at that time. */
+  /** The actual primary at that time. */
   readonly from: string | undefined;
   /**
-   * `people`: no function called. `approved`: an automatic run that people approved. `manual`: a run that people
-   * started.
+   * `people`: the call did not come from a function. `approved`: an automatic run that an operator approved. `manual`:
+   * a run that an operator started.
    */
   readonly by: 'automatic' | 'approved' | 'manual' | 'people';
 }
@@ -137,14 +137,14 @@ const causeOfPromotion = ({ entry, run }: Accepted): Promotion['by'] => {
   return run.approvedAt !== undefined && run.approvedAt <= entry.at ? 'approved' : 'automatic';
 };
 
-/** In a world without delays, a call may have its effect in the same millisecond. So the order of the history decides. */
+/** Without delays, a call can take effect in the same millisecond, so this relies on the order of the history. */
 const primaryBefore = (record: RunRecord, { entry, named }: Accepted): string | undefined => {
   const effects = entriesOf(record, 'effect');
   const position = effects.indexOf(entry);
   return rolesOf(record, named.name).findLast(({ cause }) => !cause || effects.indexOf(cause) < position)?.primary;
 };
 
-/** Every accepted promotion, in their order. */
+/** Lists every accepted promotion, in order. */
 export const promotionsOf: (record: RunRecord) => readonly Promotion[] = memo((record) =>
   acceptedCalls(record, 'promotion-accepted').map((accepted) => {
     const { entry, named, region } = accepted;
@@ -153,30 +153,30 @@ export const promotionsOf: (record: RunRecord) => readonly Promotion[] = memo((r
   }),
 );
 
-/** Promotions that no person decided. */
+/** Lists the promotions that did not involve an operator. */
 export const automaticPromotions = (record: RunRecord): readonly Promotion[] =>
   promotionsOf(record).filter(({ by }) => by === 'automatic');
 
-/** Promotions that a function called, whoever decided them. */
+/** Lists the promotions that a function requested, regardless of who made the decision. */
 export const promotionsOfRuns = (record: RunRecord): readonly Promotion[] =>
   promotionsOf(record).filter(({ by }) => by !== 'people');
 
-/** How a promotion came about, to follow "was promoted". */
+/** Describes what triggered a promotion, as a phrase that follows "was promoted". */
 export const howPromoted = ({ by }: Promotion): string =>
-  ({ automatic: 'automatically', approved: 'after an approval', manual: 'on request', people: 'by hand' })[by];
+  ({ automatic: 'automatically', approved: 'after an approval', manual: 'on request', people: 'manually' })[by];
 
-/** Whether the person who started the run overrode a guard. */
+/** Whether the operator who started the run overrode a guard. */
 export const isOverridden = ({ by, run }: Promotion, guard: Guard): boolean =>
   by === 'manual' && [run?.input.override].flat().includes(guard);
 
-/** Whether people approved this promotion, and the request asked them to waive a guard. */
+/** Whether this promotion was approved, and the approval request included waiving a guard. */
 export const isApprovedDespite = (record: RunRecord, { run, region, named, at }: Promotion, guard: Guard): boolean => {
   const { owner, waives } = incidentAt(record, { region, datastore: named.name, at }).asked;
   const isApproved = run?.approvedAt !== undefined && run.approvedAt <= at;
   return isApproved && runOf(record, region, owner) === run && [waives].flat().includes(guard);
 };
 
-/** Whether a promotion's target became primary, or took writes, before the next promotion was accepted. */
+/** Whether a promotion's target became primary or writable before the next promotion was accepted. */
 export const tookEffect = (record: RunRecord, { at, entry, named }: Promotion): boolean => {
   const target = text(entry, 'target');
   const next = promotionsOf(record).find((each) => each.named.name === named.name && each.at > at);
@@ -189,8 +189,8 @@ export const tookEffect = (record: RunRecord, { at, entry, named }: Promotion): 
 };
 
 /**
- * Whether a Region's cache was ahead of ElastiCache's API at any time of a window: it took writes after a function's
- * call, in a group of two members, and the change had not ended otherwise.
+ * Whether a Region's cache was ahead of the ElastiCache API at any point in a window: it accepted writes after a
+ * function's call, the group has two members, and the promotion had not been abandoned.
  */
 export const wasAhead = (
   record: RunRecord,
@@ -209,7 +209,7 @@ export const wasAhead = (
   return !hasEnded && rolesDuring(record, datastore, window).some(({ takesWrites }) => takesWrites.has(region));
 };
 
-/** A Region that left its Global Datastore because a function called for it. */
+/** A separation that a function requested. */
 export type Separation = Accepted;
 
 export const separationsOf = (record: RunRecord): readonly Separation[] =>

@@ -13,8 +13,9 @@ interface Seen {
 }
 
 /**
- * Whether ElastiCache has not told an old primary of its successor, because their link flaps. Its cluster still accepts
- * writes, and its API still calls it the primary, although calls between the Regions pass at times (docs/safety.md).
+ * Whether a flapping link has kept ElastiCache from notifying an old primary of its successor. Its cluster still
+ * accepts writes and its API still reports it as primary, even though some calls between the Regions succeed
+ * (docs/safety.md).
  */
 export const isBehindFlappingLink = (record: RunRecord, seen: Seen): boolean => {
   const { at, datastore, region } = seen;
@@ -28,7 +29,7 @@ export const isBehindFlappingLink = (record: RunRecord, seen: Seen): boolean => 
   );
 };
 
-/** Whether the last attempt of an old primary's Region to read the roles in the true primary's Region failed. */
+/** Whether the old primary's Region failed in its last attempt to read the roles from the actual primary's Region. */
 export const hasMissedSuccessor = (record: RunRecord, seen: Seen): boolean => {
   const { primary } = rolesAt(record, seen.datastore, seen.at);
   const last = readsOfRoles(record, seen).findLast(

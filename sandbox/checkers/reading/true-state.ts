@@ -5,31 +5,32 @@ import { stagedOutagesOf } from './pauses.ts';
 
 type Path = 'api' | 'cache' | 'replication' | 'clients';
 
-/** What truly worked at one time, regardless of what anybody observed. */
+/** The actual health of the system at a point in time, regardless of what was observed. */
 export interface TrueState {
   readonly isDark: (region: string) => boolean;
   /**
-   * Requests arrive, and so do their answers. A link that loses three packets of ten, or adds a second, counts as cut.
+   * Whether both requests and responses get through. A link with 30% packet loss or a second of added latency counts as
+   * cut.
    */
   readonly reaches: (from: string, to: string, path: Path) => boolean;
-  /** As `reaches`, but a bad link counts as working. */
+  /** Like `reaches`, but a degraded link counts as working. */
   readonly hears: (from: string, to: string, path: Path) => boolean;
-  /** At least one shard of a member answers, and no game day pauses it for an outage. */
+  /** Whether at least one of a member's shards responds, and no game day has paused it to stage an outage. */
   readonly serves: (region: string, datastore: string) => boolean;
-  /** Every shard of a member answers. */
+  /** Whether all of a member's shards respond. */
   readonly isWhole: (region: string, datastore: string) => boolean;
-  /** Data flows from one member to another. */
+  /** Whether data is replicating from one member to another. */
   readonly replicates: (from: string, to: string, datastore: string) => boolean;
   readonly clientsFail: (datastore: string) => boolean;
   readonly apiUp: (region: string) => boolean;
-  /** Route 53's control plane answers a Region. */
+  /** Whether a Region can reach the Route 53 control plane. */
   readonly reachesRoute53: (from: string) => boolean;
 }
 
 /**
- * What is broken from an instant on, as words: `dark REGION`, `api REGION`, `clients DATASTORE`, `route53 up`, the
- * kinds `cut`, `lost` and `bad` of `FROM>TO|PATH`, and the kinds `down`, `partly`, `paused` and `stopped` of `REGION|DATASTORE`.
- * `*` stands for all.
+ * The active faults from a point in time, as tags: `dark REGION`, `api REGION`, `clients DATASTORE`, `route53 up`, one
+ * of `cut`, `lost` and `bad` with `FROM>TO|PATH`, or one of `down`, `partly`, `paused` and `stopped` with
+ * `REGION|DATASTORE`. `*` is a wildcard.
  */
 interface Broken {
   readonly since: number;
@@ -48,7 +49,7 @@ const minusOne = (words: readonly string[], gone: string): readonly string[] => 
   return index < 0 ? words : words.toSpliced(index, 1);
 };
 
-/** Where a fault is: its detail says so, or else the entry. */
+/** Returns a fault's Region, from its detail or else from the entry. */
 export const regionOf = (fault: Entry): string => text(fault, 'region') || fault.region || '';
 const datastoreIn = (fault: Entry): string => text(fault, 'datastore') || '*';
 const memberIn = (fault: Entry): string => `${regionOf(fault)}|${datastoreIn(fault)}`;
@@ -62,7 +63,7 @@ const bothWays = (fault: Entry): readonly string[] => {
   return pathsOf(fault).flatMap((path) => [`cut ${a}>${b}|${path}`, `cut ${b}>${a}|${path}`]);
 };
 
-/** The directions that a fault breaks; none if they only become a little worse. */
+/** Lists the directions that a fault breaks. Empty if it only degrades them slightly. */
 const oneWay = (fault: Entry): readonly string[] => {
   const way = fault.detail?.way ?? 'cut';
   const { lossRate = 0, latencyMs = 0 } = object(way);
@@ -70,10 +71,7 @@ const oneWay = (fault: Entry): readonly string[] => {
   const kind = way === 'cut' ? 'lost' : 'bad';
   return pathsOf(fault).map((path) => `${kind} ${text(fault, 'from')}>${text(fault, 'to')}|${path}`);
 };
-/**
- * Several faults can break the same direction, and each is repaired separately. So the list has the word once per
- * fault.
- */
+/** Several faults can break the same direction, and each is repaired separately, so the list has one tag per fault. */
 const breaks: Change = (words, fault) => [...words, ...oneWay(fault)];
 const repairs: Change = (words, fault) => oneWay(fault).reduce(minusOne, words);
 
@@ -91,7 +89,7 @@ const removes =
   (words, fault) =>
     minus(words, `${kind} ${of(fault)}`);
 
-/** `down`: no shard of the member answers. `partly`: some do. */
+/** `down`: none of the member's shards respond. `partly`: some of them respond. */
 const serving =
   (state: 'down' | 'partly' | 'up'): Change =>
   (words, fault) => {
@@ -100,7 +98,7 @@ const serving =
   };
 const route53: Change = (words, { name }) => [...words.filter((word) => !word.startsWith('route53')), name];
 
-/** What each fault breaks or repairs, by its name in `sandbox/history.ts`. */
+/** The effect of each fault, keyed by its name in `sandbox/history.ts`. */
 const changes: Readonly<Record<string, Change>> = {
   blackout: adds('dark', regionOf),
   heal: (words, fault) => {
@@ -137,8 +135,8 @@ const changes: Readonly<Record<string, Change>> = {
 };
 
 /**
- * The datastore whose servers a fault affects: the fault names it, or one of its clusters. Any other cluster stands for
- * itself, such as that of a restore test. Undefined means all.
+ * Returns the datastore whose servers a fault affects. The fault specifies either the datastore or one of its clusters.
+ * For any other cluster, such as a restore test's, returns the cluster id. Undefined means all datastores.
  */
 export const datastoreOfFault = (record: RunRecord, fault: Entry): string | undefined => {
   const cluster = text(fault, 'cluster');
@@ -192,7 +190,7 @@ const trueStateOf = ({ words }: Broken): TrueState => {
       !ofMember('stopped', to, datastore),
     clientsFail: (datastore) => has(`clients ${datastore}`, 'clients *'),
     apiUp: (region) => !isDark(region) && !has(`api ${region}`),
-    // Route 53's control plane is in us-east-1, and shares the fate of that Region unless a fault says otherwise.
+    // The Route 53 control plane is in us-east-1 and fails with that Region, unless a fault specifies otherwise.
     reachesRoute53: (from) =>
       !isDark(from) &&
       isGood(from, 'route53', 'api') &&
@@ -203,7 +201,7 @@ const trueStateOf = ({ words }: Broken): TrueState => {
 export const trueStateAt = (record: RunRecord, at: number): TrueState =>
   trueStateOf(timeline(record).findLast(({ since }) => since <= at) ?? nothingBroken);
 
-/** Each state between two instants. */
+/** Lists the states within a time range. */
 export const trueStatesDuring = (
   record: RunRecord,
   { from, to }: { readonly from: number; readonly to: number },
@@ -215,7 +213,8 @@ export const trueStatesDuring = (
 };
 
 /**
- * The intervals in which `holds` was true without a break. The last one ends with the run if `holds` was still true.
+ * Lists the uninterrupted intervals in which `predicate` was true. If it was still true at the end, the last interval
+ * ends with the run.
  */
 export const intervalsOf = (
   record: RunRecord,
@@ -239,10 +238,10 @@ const skewsOf = (record: RunRecord, region: string | undefined): readonly number
     .filter((fault) => regionOf(fault) === region)
     .map(({ detail }) => Number(detail?.ms));
 
-/** The most that a Region's clock was ahead in this run, in milliseconds. */
+/** Returns the furthest that a Region's clock ran ahead during this run, in milliseconds. */
 export const clockAhead = (record: RunRecord, region: string | undefined): number =>
   Math.max(0, ...skewsOf(record, region));
 
-/** The most that a Region's clock was behind in this run, in milliseconds. */
+/** Returns the furthest that a Region's clock ran behind during this run, in milliseconds. */
 export const clockBehind = (record: RunRecord, region: string | undefined): number =>
   Math.max(0, ...skewsOf(record, region).map((ms) => -ms));

@@ -9,14 +9,14 @@ import { datastoreOfFault, regionOf, trueStateAt } from './true-state.ts';
 
 const touches = memo((record) => endedWell(record, 'TouchCache'));
 
-/** What `TouchCache` writes to test a shard. Writes of applications do not count. */
+/** The test writes that `TouchCache` makes. Application writes do not count. */
 const canaries = memo((record) =>
   entriesOf(record, 'redis', 'SET').filter(
     (entry) => text(entry, 'outcome') === 'OK' && text(entry, 'key').startsWith('failover:canary:'),
   ),
 );
 
-/** When a Region's cluster last began to take writes; undefined if it takes none. */
+/** Returns the time when a Region's cluster last became writable, or undefined if it is not writable. */
 export const writableSince = (
   record: RunRecord,
   { region, datastore, at }: { region: string; datastore: string; at: number },
@@ -28,8 +28,8 @@ export const writableSince = (
 };
 
 /**
- * Whether `TouchCache` tested a datastore's cache in a Region, with a canary on every shard if the servers report
- * writes.
+ * Whether `TouchCache` tested a datastore's cache in a Region. If the servers report writes, every shard must have
+ * received a test write.
  */
 export const wasTouched = (
   record: RunRecord,
@@ -47,11 +47,11 @@ export const wasTouched = (
 };
 
 /**
- * The writes that the replaced primary acknowledged while it was primary, oldest first. Empty if something else can
- * explain why they are missing at the end: a later promotion, or nodes that restarted empty. A restart of the old
- * primary counts until the new one takes writes, because the new one copies the old one until then. A restart of the
- * new primary counts from the call on. A restart explains only the missing writes of its own shards.
- * A flush by the application counts in the same times, and explains only the writes before it.
+ * Lists the writes that the replaced primary acknowledged while it was primary, oldest first. Omits writes whose loss
+ * has another explanation: a later promotion, or nodes that restarted empty. A restart of the old primary counts until
+ * the new primary becomes writable, because the new primary replicates from it until then. A restart of the new primary
+ * counts from the time of the call. A restart only explains missing writes on the affected shards. An application flush
+ * counts in the same periods, and only explains earlier writes.
  */
 export const writesBefore = (record: RunRecord, { at, from, to, named }: Promotion): readonly AcknowledgedWrite[] => {
   const { name } = named;
@@ -59,13 +59,13 @@ export const writesBefore = (record: RunRecord, { at, from, to, named }: Promoti
     return [];
   const roles = rolesOf(record, name).filter((each) => each.since <= at);
   const begun = roles.findLast(({ primary }, index) => primary === from && roles[index - 1]?.primary !== from);
-  // A promotion that was taken back has made it writable again. What that one lost is no loss of this one.
+  // A reverted promotion made this primary writable again. Writes lost in that promotion do not count against this one.
   const resumed = groupEffects(record, name, 'writable').findLast((effect) => effect.region === from && effect.at < at);
   const since = Math.max(begun?.since ?? Number.NEGATIVE_INFINITY, resumed?.at ?? Number.NEGATIVE_INFINITY);
   const takeover = groupEffects(record, name, 'writable').find((effect) => effect.at >= at && effect.region === to);
   const isRelevant = (fault: Entry): boolean => {
     const isOld = regionOf(fault) === from && fault.at >= since && fault.at <= (takeover?.at ?? at);
-    // After a promotion that was taken back, the old primary's data is what remains.
+    // After a reverted promotion, the old primary's data is what remains.
     const keeper = rolesOf(record, name).some((roles) => roles.since >= at && roles.primary === to) ? to : from;
     const isNew = [to, keeper].some((region) => regionOf(fault) === region) && fault.at >= at;
     return (isOld || isNew) && (datastoreOfFault(record, fault) ?? name) === name;
@@ -88,13 +88,13 @@ export const writesBefore = (record: RunRecord, { at, from, to, named }: Promoti
   );
 };
 
-/** The first write before an instant that a promotion lost. */
+/** Finds the first write before the given time that a promotion lost. */
 export const lostBefore = (record: RunRecord, promotion: Promotion, instant: number): AcknowledgedWrite | undefined =>
   writesBefore(record, promotion).find(({ at, kept }) => at < instant && !kept);
 
 /**
- * The time from the first lost write to the last write that a client alarm could show as served, up to an instant;
- * undefined if nothing was lost.
+ * Returns the span from the first lost write to the last successful write that a client alarm could have observed, up
+ * to the given time. Undefined if nothing was lost.
  */
 export const seenLoss = (
   record: RunRecord,
@@ -115,12 +115,13 @@ export const seenLoss = (
   return oldest && last && { since: oldest.at, until: last.at };
 };
 
-/** Two lost writes that are further apart have a time between them in which the primary took none. */
+/** If two lost writes are further apart than this, the primary was not accepting writes for part of the gap. */
 const maxGapMs = 60_000;
 
 /**
- * For how long the old primary took writes that are lost. A write counts only if a test write of the promoted Region
- * had a way to that primary then: docs/safety.md names the other cases as limits of the estimate.
+ * Returns how long the old primary accepted writes that were later lost. A write only counts if a test write from the
+ * promoted Region could reach that primary at the time. docs/safety.md lists the other cases as limitations of the
+ * estimate.
  */
 export const lostMs = (record: RunRecord, promotion: Promotion): number => {
   const { to, from = '', named } = promotion;
@@ -131,16 +132,16 @@ export const lostMs = (record: RunRecord, promotion: Promotion): number => {
   return gaps.reduce((sum, gap) => sum + (gap > maxGapMs ? 0 : gap), 0);
 };
 
-/** What people were told about the loss of a promotion. */
+/** The data loss that was reported to operators for a promotion. */
 export interface Told {
   readonly when: 'when they were asked' | 'in the end';
-  /** The recovery point, by the clock of the old primary's Region; undefined if none was told. */
+  /** The recovery point, on the clock of the old primary's Region. Undefined if none was reported. */
   readonly point: number | undefined;
-  /** The limit of the loss, with the tolerance of the product; undefined if the loss was told as unknown. */
+  /** The maximum loss, including the product's tolerance. Undefined if the loss was reported as unknown. */
   readonly atMostMs: number | undefined;
 }
 
-/** Told by the page that asked for approval, and by the output of the run. */
+/** Lists the loss reported in the approval request and in the run's output. */
 export const toldOf = (record: RunRecord, promotion: Promotion): readonly Told[] => [
   ...whenAsked(record, promotion),
   ...inTheEnd(promotion),
@@ -164,15 +165,15 @@ const whenAsked = (record: RunRecord, { run, region, at }: Promotion): readonly 
 
 const dayMs = 86_400_000;
 
-/** A page names a time of day. It means the one that is nearest to the promotion. */
+/** A page only gives a time of day, so this picks the occurrence that is closest to the promotion. */
 const nearest = (time: string, at: number): number => {
   const ofDay = Date.parse(`1970-01-01T${time}Z`);
   return ofDay + Math.round((at - ofDay) / dayMs) * dayMs;
 };
 
 /**
- * The output has the loss bound of the first look, and an approval covers `lossLimit` more. The page has the sum of
- * both.
+ * The output contains the loss bound from the first check, and an approval covers an additional `lossLimit`. The page
+ * shows the sum.
  */
 const inTheEnd = ({ run, named }: Promotion): readonly Told[] => {
   const { outcome, rpoBoundMs, recoveryPoint } = object(json(run?.ended ? text(run.ended, 'output') : ''));
