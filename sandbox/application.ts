@@ -14,34 +14,34 @@ import type { World } from './world.ts';
 
 /** One run of the command. */
 export interface Task {
-  /** ECS's id. */
+  /** The ECS task id. */
   readonly id: string;
   readonly region: string;
-  /** The tasks of each Region count from 1. */
+  /** Tasks are numbered from 1 in each Region. */
   readonly number: number;
   /** The published host that the task started with. */
   readonly host: string;
-  /** The value of `PORT`, which no other task has. */
+  /** The value of `PORT`, which is unique to the task. */
   readonly port: number;
 }
 
 export interface Listener {
   readonly onStart?: (task: Task) => void;
   readonly onLine?: (task: Task, line: string) => void;
-  /** `how` is undefined if ECS stopped the task. */
+  /** `how` describes the exit, and is undefined if ECS stopped the task. */
   readonly onEnd?: (task: Task, how: string | undefined) => void;
 }
 
 export interface Played {
   readonly plan: Plan;
   readonly command: string;
-  /** Whether a task reaches the caches of other Regions. @default true */
+  /** Whether a task can reach caches in other Regions. @default true */
   readonly hasPeering?: boolean;
 }
 
 /**
- * A command as the ECS services of a plan, with one task in each Region. A task learns its host only from its
- * environment, and only when it starts. No process outlives this one, however this one ends.
+ * Runs a command as the ECS services of a plan, with one task per Region. A task reads its host from its environment,
+ * and only at startup. No child process outlives this process, regardless of how it exits.
  */
 export class Application {
   /** Every task that has started, oldest first. */
@@ -54,7 +54,7 @@ export class Application {
   readonly #inherited: NodeJS.ProcessEnv;
   readonly #running = new Map<Task, ProcessGroup>();
   readonly #watchdog: ReturnType<typeof startWatchdog>;
-  readonly #unfollow: () => void;
+  readonly #unsubscribe: () => void;
   #stopped: Promise<void> | undefined;
 
   constructor(world: World, { plan, command, hasPeering = true, ...listener }: Played & Listener) {
@@ -67,24 +67,24 @@ export class Application {
     this.#watchdog = startWatchdog(folder);
     const [authority] = [...world.redis.values()].flatMap(({ clientOptions }) => clientOptions.tls?.ca ?? []);
     const trust = authority && trusting(authority, { folder, inherited: process.env });
-    // Python keeps its output back if that goes to a pipe.
+    // Python buffers its output when writing to a pipe.
     this.#inherited = { PYTHONUNBUFFERED: '1', ...process.env, ...trust, ...plan.passwords };
-    this.#unfollow = world.network.onChange(() => this.#freezeInTheDark());
+    this.#unsubscribe = world.network.onChange(() => this.#freezeLostRegions());
     for (const { secrets, ...ref } of plan.services)
       world.services.ecs.putService(ref, { secrets, desiredCount: 1, runTask: this.#runTask });
   }
 
-  /** Whether the rollout of every service has ended, so that each has one healthy task. */
+  /** Whether every service has completed its rollout and therefore has one healthy task. */
   isSteady(regions?: readonly string[]): boolean {
     return this.#plan.services
       .filter(({ region }) => regions?.includes(region) ?? true)
       .every((ref) => this.#world.services.ecs.stateOf(ref)?.deployments[0]?.rolloutState === 'COMPLETED');
   }
 
-  /** Ends every process, and leaves the services in ECS as they are. A second call does nothing. */
+  /** Stops every process and leaves the ECS services unchanged. Idempotent. */
   stop(): Promise<void> {
     this.#stopped ??= (async () => {
-      this.#unfollow();
+      this.#unsubscribe();
       await Promise.all([...this.#running.values()].map((group) => group.stop()));
       await this.#watchdog.release();
     })();
@@ -113,12 +113,12 @@ export class Application {
     const env = { ...this.#inherited, PORT: String(task.port), ...withAddresses(environment, reach) };
     const group = startGroup(this.#command, { env, onLine: (line) => onLine?.(task, line) });
     this.#running.set(task, group);
-    this.#guard();
-    this.#freezeInTheDark();
+    this.#updateWatchdog();
+    this.#freezeLostRegions();
     reports.healthy();
     void group.ended.then((how) => {
       this.#running.delete(task);
-      this.#guard();
+      this.#updateWatchdog();
       if (this.#stopped) return;
       onEnd?.(task, isRetired() ? undefined : how);
       reports.exited(`Essential container in task exited with ${how}`);
@@ -126,12 +126,14 @@ export class Application {
     return group;
   }
 
-  #guard(): void {
+  #updateWatchdog(): void {
     this.#watchdog.guard([...this.#running.values()].flatMap(({ id }) => id ?? []));
   }
 
-  /** A process of this machine is in no Region. If it went on, a lost Region would still reach the other one. */
-  #freezeInTheDark(): void {
+  /**
+   * Local processes do not belong to a Region. If they kept running, a lost Region could still reach the other Region.
+   */
+  #freezeLostRegions(): void {
     for (const [{ region }, group] of this.#running)
       group.signal(this.#world.network.isDark(region) ? 'SIGSTOP' : 'SIGCONT');
   }

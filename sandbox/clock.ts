@@ -1,4 +1,4 @@
-/** The sandbox's only source of time: real in a world with real servers, virtual in a simulation. */
+/** The sandbox's only time source: real time in a world with real servers, and virtual time in a simulation. */
 export interface Clock {
   /** Milliseconds since the epoch. */
   readonly now: () => number;
@@ -6,7 +6,7 @@ export interface Clock {
   readonly after: (ms: number, callback: () => void) => () => void;
 }
 
-/** The machine's own clock. Its timers never keep the process alive. */
+/** The system clock. Its timers never keep the process alive. */
 export const realClock: Clock = {
   now: () => Date.now(),
   after: (ms, callback) => {
@@ -16,16 +16,15 @@ export const realClock: Clock = {
   },
 };
 
-/** Resolves after `ms` of the given clock's time. */
+/** Resolves after `ms` on the given clock. */
 export const sleep = (clock: Clock, ms: number): Promise<void> =>
   new Promise((resolve) => {
     clock.after(ms, resolve);
   });
 
 /**
- * The machine's own clock, which can be set forward: callbacks that are due by then run at once, in their order. `lead`
- * is how far the clock runs ahead, in milliseconds. It is shared memory, so that `Date` agrees in the functions' worker
- * threads.
+ * A system clock that can be advanced. Callbacks that become due run immediately, in order. `lead` is the offset from
+ * system time, in milliseconds. It is in shared memory so that `Date` matches in the functions' worker threads.
  */
 export class AdjustableClock implements Clock {
   readonly lead = new Float64Array(new SharedArrayBuffer(Float64Array.BYTES_PER_ELEMENT));
@@ -37,17 +36,17 @@ export class AdjustableClock implements Clock {
     const timer: Timer = { due: this.now() + ms, callback, disarm: () => {} };
     this.#timers.add(timer);
     this.#arm(timer);
-    return () => this.#drop(timer);
+    return () => this.#cancel(timer);
   };
 
-  /** When the next callback is due, or undefined if none is waiting. */
+  /** Returns the time when the next callback is due, or undefined if there is none. */
   nextDue(): number | undefined {
     let next: number | undefined;
     for (const { due } of this.#timers) if (next === undefined || due < next) next = due;
     return next;
   }
 
-  /** Sets the clock forward. Functions that are running see the jump too, and may miss their deadline. */
+  /** Advances the clock. Running functions are also affected, and may miss their deadlines. */
   advance(ms: number): void {
     this.lead[0] = (this.lead[0] ?? 0) + ms;
     const now = this.now();
@@ -59,24 +58,24 @@ export class AdjustableClock implements Clock {
   #arm(timer: Timer): void {
     timer.disarm();
     const waitMs = Math.max(0, timer.due - this.now());
-    // Node's timers may fire a millisecond before `Date` has reached their time.
+    // Node timers can fire a millisecond before `Date` reaches the due time.
     const onceDue = (): void => (this.now() < timer.due ? this.#arm(timer) : this.#fire(timer));
     timer.disarm = realClock.after(Math.min(waitMs, longestMs), onceDue);
   }
 
   #fire(timer: Timer): void {
     if (!this.#timers.has(timer)) return;
-    this.#drop(timer);
+    this.#cancel(timer);
     timer.callback();
   }
 
-  #drop(timer: Timer): void {
+  #cancel(timer: Timer): void {
     timer.disarm();
     this.#timers.delete(timer);
   }
 }
 
-/** The longest delay of a Node timer, about 25 days. A timer with a longer delay would fire at once. */
+/** The maximum delay of a Node timer, about 25 days. A timer with a longer delay would fire immediately. */
 const longestMs = 2 ** 31 - 1;
 
 interface Timer {

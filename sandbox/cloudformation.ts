@@ -9,9 +9,9 @@ export { Permissions, type Targets, Trusts } from './cloudformation/resource-typ
 export type { DeployedResource, DeployedStack } from './cloudformation/stack.ts';
 
 /**
- * Deploys the cloud assembly in `directory` as CloudFormation would: every stack into its Region, with intrinsic
- * functions resolved, and resources in the order of their dependencies. Anything that the sandbox does not support
- * throws `SandboxError`, with stack, logical id and type. `existing` are the account's other stacks.
+ * Deploys the cloud assembly in `directory` as CloudFormation would: each stack to its Region, with intrinsic functions
+ * resolved and resources created in dependency order. Anything unsupported throws a `SandboxError` that includes the
+ * stack, logical id and type. `existing` lists the account's other stacks.
  */
 export const deployAssembly = async (
   directory: string,
@@ -54,13 +54,13 @@ export interface AssembledStack {
 
 /** The output of `cdk synth`. */
 export interface Assembly {
-  /** Each stack comes after the stacks that it depends on. */
+  /** The stacks, in dependency order. */
   readonly stacks: readonly AssembledStack[];
-  /** Directory or file of an asset, by its key in the assets bucket. */
+  /** The directory or file of each asset, by its key in the assets bucket. */
   readonly assets: ReadonlyMap<string, string>;
 }
 
-/** Reads a cloud assembly, nested ones included. Throws `SandboxError`. */
+/** Reads a cloud assembly, including nested assemblies. Throws `SandboxError`. */
 export const readAssembly = (directory: string): Assembly => {
   const { artifacts } = read(join(directory, 'manifest.json'), Manifest);
   const stacks = new Map<string, AssembledStack>();
@@ -89,7 +89,7 @@ const readStack = (
   const place = /^aws:\/\/(\d{12})\/([a-z0-9-]+)$/.exec(artifact.environment);
   if (!place)
     throw new SandboxError(
-      `stack ${artifact.id}: its environment is ${artifact.environment}, and the sandbox needs an account and a Region`,
+      `stack ${artifact.id}: its environment is ${artifact.environment}, but the sandbox needs an account and a Region`,
     );
   const [, account = '', region = ''] = place;
   const template = read(join(directory, templateFile), Template);
@@ -102,7 +102,7 @@ const readAssets = (directory: string, file: string, assets: Map<string, string>
 };
 
 const read = <T>(file: string, schema: z.ZodType<T>): T => {
-  if (!existsSync(file)) throw new SandboxError(`${file} is not there: run npx cdk synth`);
+  if (!existsSync(file)) throw new SandboxError(`${file} does not exist: run npx cdk synth`);
   const parsed = schema.safeParse(JSON.parse(readFileSync(file, 'utf8')));
   if (parsed.success) return parsed.data;
   throw new SandboxError(
@@ -130,7 +130,7 @@ const Resource = z.looseObject({
     .default([]),
 });
 
-/** A CloudFormation template, as far as the sandbox reads it. `Rules` and metadata are ignored. */
+/** The parts of a CloudFormation template that the sandbox reads. `Rules` and metadata are ignored. */
 export const Template = z.looseObject({
   Parameters: z.record(z.string(), z.looseObject({ Default: z.unknown().optional() })).default({}),
   Resources: z.record(z.string(), Resource),

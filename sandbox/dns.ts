@@ -10,9 +10,9 @@ export { createResolver } from './dns/resolver.ts';
 interface DnsOptions extends ResolverDependencies {
   /** @default 127.0.0.1 */
   readonly host?: string;
-  /** The same for UDP and TCP. @default a free one */
+  /** Used for both UDP and TCP. @default a free port */
   readonly port?: number;
-  /** Gets an entry each time an answer over the wire differs from the last answer to the same question. */
+  /** Receives an entry whenever a response on the wire differs from the previous response to the same query. */
   readonly history?: History;
 }
 
@@ -20,13 +20,13 @@ interface DnsOptions extends ResolverDependencies {
 export interface Dns {
   readonly host: string;
   readonly port: number;
-  /** The same answers without a socket, for the functions' threads. */
+  /** Resolves the same names without a socket, for the functions' threads. */
   readonly resolver: Resolver;
-  /** Ends both sockets and every connection. */
+  /** Closes both sockets and all connections. */
   readonly close: () => Promise<void>;
 }
 
-/** Starts a real DNS server, UDP and TCP. Resolves once both listen; rejects with the system's own error otherwise. */
+/** Starts a real DNS server on UDP and TCP. Resolves once both are listening, or rejects with the system error. */
 export const startDns = async ({ host = '127.0.0.1', port = 0, history, ...rest }: DnsOptions): Promise<Dns> => {
   const resolver = createResolver(rest);
   const note = history && noteChanges(history);
@@ -54,7 +54,8 @@ export const startDns = async ({ host = '127.0.0.1', port = 0, history, ...rest 
 };
 
 /**
- * A port that is free for TCP may be taken for UDP. Then another port is tried, unless the caller asked for this port.
+ * A port that is free for TCP can be in use for UDP. In that case, this tries another port unless the caller requested
+ * a specific one.
  */
 const bindBoth = async (
   options: { tcp: Server; host: string; port: number; answer: (query: Buffer) => Buffer | undefined },
@@ -95,7 +96,7 @@ const noteChanges = (history: History) => {
   };
 };
 
-/** A DNS server over TCP. Each message follows its own length in two bytes (RFC 1035, 4.2.2). */
+/** A DNS server over TCP. Each message has a two-byte length prefix (RFC 1035, 4.2.2). */
 const createTcpServer = (answer: (query: Buffer) => Buffer | undefined): Server =>
   createServer((socket) => {
     let pending = Buffer.alloc(0);

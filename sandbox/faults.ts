@@ -1,28 +1,27 @@
 import type { Place, Principal, ServiceId } from './aws/service.ts';
 
 /**
- * What goes wrong with one call. `before` and `after` refer to the call's effect: after the effect, state has changed,
- * although the caller gets an error or no answer.
+ * A fault that is injected into one call. `before` and `after` are relative to the call's effect: with `after`, the
+ * state has changed even though the caller gets an error or no response.
  *
- * - `timeout`: no answer ever comes.
+ * - `timeout`: no response ever arrives.
  * - `reset`: the connection is lost after the effect.
- * - `truncated`: the second half of the answer is lost.
- * - `slow`: the effect happens at once, and the answer comes `ms` later.
- * - `stale`: a read returns an earlier answer to the same request, at least `ms` old if there is one that old. A
- *   request that was never made before gets its true answer.
- * - `crash-before`: the calling function ends before the call is made.
- * - `crash-after`: the calling function ends after the effect, before the answer.
- * - `crash-after-record`: the calling function gets the answer, and ends when it next writes to its journal, or when it
- *   returns without a write.
+ * - `truncated`: the second half of the response is lost.
+ * - `slow`: the effect happens immediately, and the response arrives `ms` later.
+ * - `stale`: a read returns an earlier response to the same request, at least `ms` old if possible. A request that has
+ *   never been made before gets the current response.
+ * - `crash-before`: the calling function crashes before making the call.
+ * - `crash-after`: the calling function crashes after the effect but before the response.
+ * - `crash-after-record`: the calling function gets the response, and crashes at its next journal write, or on return
+ *   if it does not write.
  *
- * Only functions crash; other callers do not. Faults that affect only connections, Redis commands and lookups are in
- * `NonAwsFault`.
+ * Only functions can crash. Faults that only affect connections, Redis commands and lookups are in `NonAwsFault`.
  */
 export type Fault =
   | { readonly kind: (typeof plainFaults)[number] | NonAwsFault }
   | { readonly kind: 'slow' | 'stale'; readonly ms: number };
 
-/** The kinds of faults that need no number. */
+/** The fault kinds that do not take a duration. */
 export const plainFaults = [
   'throttle',
   'deny',
@@ -37,7 +36,7 @@ export const plainFaults = [
   'crash-after-record',
 ] as const;
 
-/** A call as the fault plan sees it: parsed, but not yet authorised. */
+/** A call as it is passed to the fault plan: parsed, but not yet authorised. */
 export interface PlannedCall {
   readonly service: ServiceId | NonAwsService;
   readonly operation: string;
@@ -45,18 +44,18 @@ export interface PlannedCall {
   readonly from: Place;
   readonly principal: Principal;
   readonly requestId: string;
-  /** The request id of the function invocation that sent the call, if the request carries one. */
+  /** The request id of the function invocation that made the call, if the request includes it. */
   readonly invocation?: string | undefined;
 }
 
-/** Called once per call, in the order of arrival. */
+/** Called once per call, in arrival order. */
 export interface Faults {
   readonly plan: (call: PlannedCall) => Fault | undefined;
 }
 
 /**
- * The calls that a fault applies to. An absent member matches anything, except that calls to `redis` and `dns` match
- * only if `service` names them. `nth` counts matching calls from 1.
+ * Selects the calls that a fault applies to. An absent member matches anything, except that `redis` and `dns` calls
+ * only match if `service` specifies them. `nth` counts matching calls from 1.
  */
 export interface CallSite {
   readonly service?: ServiceId | NonAwsService;
@@ -65,31 +64,36 @@ export interface CallSite {
   readonly from?: Place;
   /** The last part of the role's ARN. */
   readonly role?: string;
-  /** The calling function by its handler's name (`PromoteRegion`), or by its physical name. */
+  /** The calling function's handler name (`PromoteRegion`) or physical name. */
   readonly function?: string;
-  /** `functions`: calls of deployed functions only, and not those of people or of AWS itself. */
+  /** `functions` only matches calls from deployed functions, not from operators or AWS services. */
   readonly callers?: 'functions';
   readonly nth?: number;
   /**
-   * The share of matching calls that the fault hits, up to 1. The plan's `random` decides, so a seed repeats it.
+   * The fraction of matching calls that fail, up to 1. It uses the plan's `random`, so a seed makes it repeatable.
    * @default 1
    */
   readonly chance?: number;
-  /** The most matching calls that the fault hits. */
+  /** The maximum number of matching calls that fail. */
   readonly times?: number;
-  /** A quota: the fault hits only calls above this number within a second. */
+  /** A rate limit: only calls beyond this number per second fail. */
   readonly above?: number;
 }
 
-/** Faults by call site. The earliest rule that matches a call decides. Every rule counts all calls that it matches. */
+/**
+ * Maps call sites to faults. The first rule that matches a call wins. Every rule counts all the calls that it matches.
+ */
 export class FaultPlan implements Faults {
-  /** How many calls met each fault so far, by the fault object that was added. A fault that no call met is absent. */
+  /**
+   * The number of times that each fault has been injected, keyed by the fault object. Faults that were never injected
+   * are absent.
+   */
   readonly met = new Map<Fault, number>();
   readonly #rules = new Set<Rule>();
   readonly #random: () => number;
   readonly #now: () => number;
 
-  /** `random` returns a number in [0, 1), for sites with a `chance`. `now` is the clock for quotas. */
+  /** `random` returns a number in [0, 1), for sites with a `chance`. `now` is the clock for rate limits. */
   constructor(random: () => number = () => 0, now: () => number = Date.now) {
     this.#random = random;
     this.#now = now;
@@ -112,8 +116,8 @@ export class FaultPlan implements Faults {
     for (const rule of this.#rules) {
       if (!matches(rule.site, call)) continue;
       rule.seen += 1;
-      if (rule.site.above !== undefined && !this.#isAbove(rule, rule.site.above)) continue;
-      if (chosen || !this.#strikes(rule)) continue;
+      if (rule.site.above !== undefined && !this.#isOverLimit(rule, rule.site.above)) continue;
+      if (chosen || !this.#shouldInject(rule)) continue;
       rule.struck += 1;
       chosen = rule.fault;
     }
@@ -121,8 +125,8 @@ export class FaultPlan implements Faults {
     return chosen;
   };
 
-  /** Whether a quota is used up. If it is not, the call counts towards it. */
-  #isAbove(rule: Rule, perSecond: number): boolean {
+  /** Whether the rate limit has been reached. If not, the call counts towards it. */
+  #isOverLimit(rule: Rule, perSecond: number): boolean {
     const now = this.#now();
     rule.recent = rule.recent.filter((at) => at > now - 1000);
     if (rule.recent.length >= perSecond) return true;
@@ -130,7 +134,7 @@ export class FaultPlan implements Faults {
     return false;
   }
 
-  #strikes({ site: { nth, chance, times }, seen, struck }: Rule): boolean {
+  #shouldInject({ site: { nth, chance, times }, seen, struck }: Rule): boolean {
     if (nth !== undefined && nth !== seen) return false;
     if (times !== undefined && struck >= times) return false;
     return chance === undefined || this.#random() < chance;
@@ -142,7 +146,7 @@ interface Rule {
   readonly fault: Fault;
   seen: number;
   struck: number;
-  /** The times of the calls that the quota let pass within the last second. */
+  /** The times of the calls that the rate limit allowed within the last second. */
   recent: number[];
 }
 
@@ -163,9 +167,8 @@ const callerOf = ({ principal }: PlannedCall) =>
   principal.kind === 'role' ? { role: principal.roleArn.split('/').at(-1), session: principal.session } : {};
 
 /**
- * Whether a physical name belongs to the function of a handler. A name that CloudFormation generated contains the
- * construct's name, which may be cut: `…-FailoverWorkflowPromoteRegionA5C-1A2B`,
- * `…-FailoverWorkflowPublishParameter-1A2B`.
+ * Whether a physical name belongs to a handler's function. Names that CloudFormation generates contain the construct
+ * name, which may be truncated: `…-FailoverWorkflowPromoteRegionA5C-1A2B`, `…-FailoverWorkflowPublishParameter-1A2B`.
  */
 export const isNamed = (physical: string | undefined, name: string): boolean => {
   if (physical === undefined || physical === name) return physical === name;
@@ -180,25 +183,28 @@ export const isNamed = (physical: string | undefined, name: string): boolean => 
   });
 };
 
-/** A cut name of this length identifies its handler: no two handlers' names begin with the same 8 characters. */
+/**
+ * A truncated name of this length identifies its handler, because no two handler names share their first 8 characters.
+ */
 const LONG_ENOUGH = 8;
 
-/** The systems that `TouchCache` talks to besides AWS. */
+/** The non-AWS systems that `TouchCache` calls. */
 export type NonAwsService = 'redis' | 'dns';
 
 export const isNonAws = (service: string): service is NonAwsService => service === 'redis' || service === 'dns';
 
-/** Error replies of Redis. They come in any state of the server, and the command is not executed. */
+/** Redis error replies. They are returned regardless of the server's state, and the command is not executed. */
 export const errorReplies = ['err', 'loading', 'busy', 'noauth', 'oom', 'readonly', 'max-clients'] as const;
 
 /**
- * What goes wrong with one connection, command or lookup only.
+ * Faults that only apply to a connection, a command or a lookup.
  *
  * - `refused`: the connection is refused.
  * - `reset-before`: the connection is lost before the command is executed.
- * - `garbled`: the answer violates the protocol, and the connection ends with it.
- * - `nonsense`: the answer is well formed, but is no answer to the command.
- * - `servfail`, `nxdomain`, `empty`: a resolver's answer. `empty`: the name exists, but has no record of that type.
+ * - `garbled`: the response violates the protocol, and the connection is then closed.
+ * - `nonsense`: the response is well formed but does not match the command.
+ * - `servfail`, `nxdomain`, `empty`: resolver responses. `empty` means that the name exists but has no record of that
+ *   type.
  */
 type NonAwsFault =
   | (typeof errorReplies)[number]

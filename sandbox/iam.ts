@@ -3,8 +3,8 @@ import { type Conditions, conditionsHold } from './iam/conditions.ts';
 import { matchesAction, matchesResource, type PolicyDocument, type Statement, statementsOf } from './iam/policy.ts';
 
 /**
- * What a request asks for. Every resource must be granted. `conditions`: condition keys and their values in this
- * request.
+ * The access that a request requires. Every resource must be allowed. `conditions` contains the request's condition
+ * keys and values.
  */
 export interface Access {
   readonly action: string;
@@ -18,43 +18,44 @@ export type Verdict =
       readonly allowed: false;
       /** The end of AWS's error message: "because no identity-based policy allows the ssm:GetParameter action". */
       readonly reason: string;
-      /** The resource that was not granted. */
+      /** The resource that was denied. */
       readonly resource: string;
     };
 
 export type Authorize = (principal: Principal, access: Access) => Verdict;
 
-/** A role as it was deployed. */
+/** A deployed role. */
 interface Role {
   readonly arn: string;
   readonly policies: readonly PolicyDocument[];
-  /** Who may assume the role. The sandbox keeps this for checks, and does not evaluate it per call. */
+  /** The trust policy. The sandbox stores it for checks, but does not evaluate it on each call. */
   readonly trust: PolicyDocument | undefined;
 }
 
-/** Statements that were taken from a role's policies. */
+/** Statements that were removed from a role's policies. */
 interface Withdrawn {
   readonly statements: readonly Statement[];
-  /** Gives the role back the policies it had. */
+  /** Restores the role's original policies. */
   readonly restore: () => void;
 }
 
-/** The account's roles and what their policies grant. */
+/** The account's roles and their permissions. */
 export interface Iam {
   /**
-   * Attaches a policy. The first policy creates the role. A malformed document throws an error that names the place.
+   * Attaches a policy. The first policy creates the role. A malformed document throws an error that includes the
+   * location.
    */
   allow(roleArn: string, document: unknown): void;
   trust(roleArn: string, document: unknown): void;
-  /** Deletes a role with its policies. Credentials that were issued for it may do nothing from now on. */
+  /** Deletes a role and its policies. Credentials that were issued for it lose all permissions. */
   remove(roleArn: string): void;
-  /** Takes the matching statements from a role's policies, to see what breaks without them. */
+  /** Removes the matching statements from a role's policies, to test what breaks without them. */
   withdraw(roleArn: string, matches: (statement: Statement) => boolean): Withdrawn;
   role(roleArn: string): Role | undefined;
   roles(): readonly Role[];
   /**
-   * Evaluates identity-based policies only. Administrators may do everything; a role that does not exist may do
-   * nothing.
+   * Evaluates identity-based policies only. Administrators are always allowed, and a role that does not exist is always
+   * denied.
    */
   readonly authorize: Authorize;
 }
@@ -100,14 +101,17 @@ export const createIam = (): Iam => {
   };
 };
 
-/** A cache by the list of a role's policies, then by action: a role asks for the same few actions again and again. */
+/**
+ * Caches statements by a role's policy list and then by action, because a role requests the same few actions
+ * repeatedly.
+ */
 const byAction = new WeakMap<readonly PolicyDocument[], { count: number; statements: Map<string, Statement[]> }>();
 
-/** The statements that apply to an action, whatever their resources and conditions. */
+/** Returns the statements that apply to an action, regardless of their resources and conditions. */
 const statementsFor = (policies: readonly PolicyDocument[] | undefined, action: string): readonly Statement[] => {
   if (!policies) return [];
   const known = byAction.get(policies);
-  // A list of policies only grows, and no policy in it changes. So an equal count means that the cache is current.
+  // Policy lists are append-only and policies are immutable, so an equal count means that the cache is current.
   const current = known?.count === policies.length ? known : { count: policies.length, statements: new Map() };
   byAction.set(policies, current);
   const found = current.statements.get(action) ?? policies.flat().filter((statement) => isAbout(statement, action));
@@ -115,13 +119,13 @@ const statementsFor = (policies: readonly PolicyDocument[] | undefined, action: 
   return found;
 };
 
-/** Explicit deny wins, then any allow, else the implicit deny. */
+/** An explicit deny takes precedence over any allow, and the default is an implicit deny. */
 const refusalOf = (statements: readonly Statement[], access: Access, resource: string): Verdict | undefined => {
   let allowed = false;
   for (const statement of statements) {
     if (!covers(statement, access, resource)) continue;
     const holds = conditionsHold(statement.conditions, access.conditions ?? {});
-    // An operator that the sandbox does not evaluate could grant or deny. The request is denied, with that reason.
+    // An unsupported operator could either allow or deny, so the request is denied with that reason.
     if (typeof holds === 'object') return { allowed: false, resource, reason: `because ${holds.unknown}` };
     if (!holds) continue;
     if (statement.effect === 'Deny')

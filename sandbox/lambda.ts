@@ -24,30 +24,36 @@ export type {
 
 /** Lambda in every Region of the sandbox. */
 export interface LambdaRuntime {
-  /** Adds a function, or replaces the one of the same Region and name. The idle workers of a replaced function end. */
+  /**
+   * Adds a function, or replaces the function with the same Region and name. The replaced function's idle workers are
+   * stopped.
+   */
   readonly deploy: (spec: FunctionSpec) => void;
-  /** Deletes a function. Invocations that run finish, and an event that waits for a retry still gets the retry. */
+  /** Deletes a function. Running invocations finish, and an event that is waiting for a retry is still retried. */
   readonly remove: (name: string, region: string) => void;
   readonly find: (nameOrArn: string, region: string) => FunctionSpec | undefined;
   readonly list: (region: string) => readonly FunctionSpec[];
-  /** Throws `AwsError` if Lambda refuses the request. If the function fails, that is a result. */
+  /** Throws `AwsError` if Lambda rejects the request. A function error is returned as a result. */
   readonly invoke: (invocation: Invocation) => Promise<InvocationResult>;
-  /** Ends every worker of a function at once, whatever its code is doing. Returns the number of workers. */
+  /** Immediately kills all of a function's workers, even if they are busy. Returns the number of workers. */
   readonly kill: (nameOrArn: string, region?: string) => number;
   readonly idleness: Idleness;
-  /** Makes a function inactive now. Its next invocation fails, and wakes it. */
+  /** Makes a function inactive. Its next invocation fails and reactivates it. */
   readonly deactivate: (name: string, region: string) => void;
-  /** Physical names of the functions that run now, with their Regions. Functions in a dark Region are omitted. */
+  /** Lists the physical names and Regions of the running functions. Functions in an unreachable Region are omitted. */
   readonly working: () => readonly string[];
   /** Resolves once no asynchronous invocation is queued, running or waiting for a retry. */
   readonly drained: () => Promise<void>;
-  /** Ends every worker. Whatever was running or waiting is refused. */
+  /** Stops every worker. Running and waiting invocations are rejected. */
   readonly stop: () => Promise<void>;
 }
 
 const MAX_WORKERS = 8;
 
-/** Lambda over worker threads: unmodified bundles, each worker with its own environment, deadline and cold start. */
+/**
+ * Simulates Lambda with worker threads. Bundles run unmodified, and each worker has its own environment, deadline and
+ * cold start.
+ */
 export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
   const { clock, account, uuid = randomUUID } = ports;
   const registry = createRegistry();
@@ -77,7 +83,7 @@ export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
         nested: callerRoleArn !== undefined && registry.hasRole(callerRoleArn),
       });
     const event = { ...attempt, nested: false, acceptedAt: clock.now(), stopped: () => stopped };
-    // If the sandbox stops, a waiting invocation is rejected, and no caller is left to tell.
+    // A waiting invocation is rejected when the sandbox stops, and there is no caller to report that to.
     const run = runEvent(parts, event)
       .catch(() => {})
       .finally(() => events.delete(run));

@@ -9,29 +9,32 @@ const commands: Readonly<Record<string, Command>> = { up, ...onRunningSandbox };
 
 const help: readonly Line[] = [
   `${sandboxProgram} <command>`,
-  'Runs Regions with real Redis servers and a simulated AWS on this machine.',
+  'Simulates AWS Regions on this machine, with real Redis servers.',
   '',
   ...columns(
     Object.entries(commands).map(([name, { arguments: takes, summary }]) => [`${name} ${takes}`, summary]),
   ).map(indented),
   '',
-  'Options of up:',
+  'Options for up:',
   ...columns([
-    ['--config FILE', 'play this configuration (default: the one in this folder, or else the demo)'],
-    ['--deployment NAME', 'play the configuration of this deployment'],
-    ['--demo', 'play the demo'],
-    ['--tls', 'give every cache TLS and a secret; needs openssl'],
-    ['--run COMMAND', 'run your application as an ECS service, which a new host restarts: see docs/rehearse.md'],
-    ['--cache NAME', 'with --run: the cache of REDIS_HOST, REDIS_PORT and REDIS_PASSWORD (default: the first)'],
-    ['--env VAR=PARAMETER', 'with --run: a further variable, such as REDIS_URL=url or CARTS_PORT=carts/port'],
-    ['--no-peering', 'with --run: a task reaches only the caches of its own Region'],
+    ['--config FILE', 'use this configuration (default: the one in this folder, or else the demo)'],
+    ['--deployment NAME', "use this deployment's configuration"],
+    ['--demo', 'use the demo configuration'],
+    ['--tls', 'enable TLS and a password on every cache; requires openssl'],
+    [
+      '--run COMMAND',
+      'run your application as an ECS service that restarts when the host changes; see docs/rehearse.md',
+    ],
+    ['--cache NAME', 'with --run: the cache for REDIS_HOST, REDIS_PORT and REDIS_PASSWORD (default: the first)'],
+    ['--env VAR=PARAMETER', 'with --run: an additional variable, such as REDIS_URL=url or CARTS_PORT=carts/port'],
+    ['--no-peering', 'with --run: tasks can only reach caches in their own Region'],
     ['--port N', `the port of the AWS endpoint (default: GDF_PORT, or ${sandboxPort})`],
-    ['--redis-port N', 'the port of the first cache (default: a free one)'],
-    ['--dns-port N', 'the port of the DNS server (default: a free one)'],
-    ['--json', 'print the addresses as JSON, and no pages'],
+    ['--redis-port N', 'the port of the first cache (default: any free port)'],
+    ['--dns-port N', 'the port of the DNS server (default: any free port)'],
+    ['--json', 'print the addresses as JSON instead of showing pages'],
   ]).map(indented),
   '',
-  'The other commands act on the running sandbox. If several run, add --port N.',
+  'The other commands act on the running sandbox. If several are running, add --port N.',
 ];
 
 hideWarningsOfNode();
@@ -41,7 +44,7 @@ await runProgram('sandbox', async () => {
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
   if (command && !args.includes('--help')) return await command.run(args);
   if (!command && name !== '--help' && name !== '-h' && name !== 'help')
-    throw new UsageError(`no command called '${name}': see ${helpCommand}`);
+    throw new UsageError(`unknown command '${name}': see ${helpCommand}`);
   terminal.print(...help);
   return 0;
 });

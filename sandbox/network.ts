@@ -1,46 +1,49 @@
 import type { Place } from './aws/service.ts';
 import type { History } from './history.ts';
 
-/** What travels between places. `cache` is what functions send to caches, `clients` what applications send. */
+/** The kinds of traffic between locations. `cache` is from functions to caches, and `clients` is from applications. */
 export type Traffic = 'api' | 'cache' | 'replication' | 'clients' | 'dns';
 
 /**
- * The state of one direction: open, cut without an error, or slow and lossy (lost packets are sent again, as TCP does).
+ * The state of one direction of a link: open, silently cut, or slow and lossy (lost packets are retransmitted, as in
+ * TCP).
  */
 export type Way = 'open' | 'cut' | { readonly latencyMs: number; readonly lossRate: number };
 
 /**
- * One impaired direction between two places, for some traffic or for all. A place's link to itself can be impaired too.
+ * An impairment of one direction between two locations, for some or all traffic. A location's link to itself can also
+ * be impaired.
  */
 export interface LinkFault {
   readonly from: Place;
   readonly to: Place;
-  /** @default all of it */
+  /** @default all traffic */
   readonly traffic?: readonly Traffic[];
   readonly way: Exclude<Way, 'open'>;
 }
 
 /**
- * The place of Route 53's control plane. AWS runs it in us-east-1, so by default it goes dark with that Region. Its
- * data plane, the DNS server, is everywhere.
+ * The network location of Route 53's control plane. AWS runs it in us-east-1, so by default it fails with that Region.
+ * Its data plane, the DNS server, is available everywhere.
  * https://docs.aws.amazon.com/whitepapers/latest/aws-fault-isolation-boundaries/global-services.html
  */
 export const route53Place = 'route53';
 const route53Home = 'us-east-1';
 
 /**
- * Which places reach which: whole Regions may be dark, links cut, and single directions impaired for some traffic.
+ * Tracks reachability between locations. Whole Regions can be unreachable, links can be cut, and single directions can
+ * be impaired for some traffic.
  *
- * `cells` is one table in memory that the functions' worker threads share, so that a cut applies at once to a socket
- * that is about to connect. The table contains only impairments that cut all traffic. Rows and columns: the Regions in
- * order, Route 53's control plane, then `outside`.
+ * `cells` is a table in memory that is shared with the functions' worker threads, so that a cut immediately affects a
+ * socket that is about to connect. The table only reflects impairments that cut all traffic. Its rows and columns are
+ * the Regions in order, Route 53's control plane, then `outside`.
  */
 export class Network {
   readonly regions: readonly string[];
   readonly places: readonly Place[];
   /** `cells[from * places.length + to]` is 1 if packets get through. */
   readonly cells: Uint8Array;
-  readonly #dark = new Set<string>();
+  readonly #blackouts = new Set<string>();
   readonly #cuts = new Set<string>();
   readonly #impairments = new Set<LinkFault>();
   #route53: 'shares-fate' | 'up' | 'down' = 'shares-fate';
@@ -54,13 +57,13 @@ export class Network {
     this.#history = history;
   }
 
-  /** Whether packets get through in this direction: those of the named traffic, or any at all if none is named. */
+  /** Whether packets get through in this direction, for the specified traffic or else for any traffic. */
   reaches(from: Place, to: Place, traffic?: Traffic): boolean {
     if (traffic !== undefined) return this.way(from, to, traffic) !== 'cut';
     return this.cells[this.#index(from) * this.places.length + this.#index(to)] === 1;
   }
 
-  /** The state of one direction for one kind of traffic. Several impairments add up. */
+  /** Returns the state of one direction for one kind of traffic. Impairments are cumulative. */
   way(from: Place, to: Place, traffic: Traffic): Way {
     if (!this.reaches(from, to)) return 'cut';
     let sum: Exclude<Way, 'cut'> = 'open';
@@ -73,27 +76,27 @@ export class Network {
   }
 
   isDark(region: string): boolean {
-    return this.#dark.has(region);
+    return this.#blackouts.has(region);
   }
 
-  /** The whole Region stops: nothing gets in, nothing gets out, nothing inside it talks to anything. */
+  /** Takes a whole Region down: all inbound, outbound and internal traffic is blocked. */
   blackout(region: string): void {
     this.#index(region);
-    this.#dark.add(region);
+    this.#blackouts.add(region);
     this.#apply('blackout', { region });
   }
 
-  /** Ends a Region's blackout and every cut and impairment of its links. */
+  /** Ends a Region's blackout and removes all cuts and impairments on its links. */
   heal(region: string): void {
     this.#index(region);
-    this.#dark.delete(region);
+    this.#blackouts.delete(region);
     for (const cut of this.#cuts) if (cut.split('|').includes(region)) this.#cuts.delete(cut);
     for (const fault of this.#impairments)
       if (fault.from === region || fault.to === region) this.#impairments.delete(fault);
     this.#apply('heal', { region });
   }
 
-  /** Cuts the link between two places, in both directions. */
+  /** Cuts the link between two locations in both directions. */
   cut(a: Place, b: Place): void {
     this.#index(a);
     this.#index(b);
@@ -108,40 +111,40 @@ export class Network {
     this.#apply('mend', { a, b });
   }
 
-  /** Impairs single directions, all at once. The returned function ends those impairments that still exist. */
+  /** Applies several one-way impairments atomically. The returned function removes those that still exist. */
   impair(faults: readonly LinkFault[]): () => void {
     for (const { from, to } of faults) [from, to].map((place) => this.#index(place));
     const own = faults.map((fault) => ({ ...fault }));
     for (const fault of own) this.#impairments.add(fault);
     this.#update(() => {
-      for (const fault of own) this.#note(...namedImpairment(fault));
+      for (const fault of own) this.#record(...namedImpairment(fault));
     });
     return () => {
       const left = own.filter((fault) => this.#impairments.delete(fault));
       if (left.length === 0) return;
       this.#update(() => {
-        for (const fault of left) this.#note(...namedRepair(fault));
+        for (const fault of left) this.#record(...namedRepair(fault));
       });
     };
   }
 
-  /** Sets whether Route 53's control plane shares the fate of us-east-1 (the default), or is up or down by itself. */
+  /** Sets whether Route 53's control plane fails with us-east-1 (the default), or is up or down independently. */
   setRoute53(state: 'shares-fate' | 'up' | 'down'): void {
     this.#route53 = state;
     this.#apply(`route53 ${state}`, {});
   }
 
-  /** Calls back after every change, until the returned function is called. */
+  /** Calls back after every change until the returned function is called. */
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
   #apply(name: string, detail: Record<string, unknown>): void {
-    this.#update(() => this.#note(name, detail));
+    this.#update(() => this.#record(name, detail));
   }
 
-  #note(name: string, detail: Record<string, unknown>): void {
+  #record(name: string, detail: Record<string, unknown>): void {
     this.#history.append({ kind: 'fault', name, detail });
   }
 
@@ -152,7 +155,7 @@ export class Network {
       if (way === 'cut' && traffic === undefined) lost.add(`${from}>${to}`);
     for (const from of this.places)
       for (const to of this.places) {
-        const whole = !this.#isOut(from) && !this.#isOut(to);
+        const whole = !this.#isDown(from) && !this.#isDown(to);
         const open = whole && !this.#cuts.has(link(from, to)) && !lost.has(`${from}>${to}`);
         this.cells[this.#index(from) * this.places.length + this.#index(to)] = open ? 1 : 0;
       }
@@ -160,14 +163,14 @@ export class Network {
     for (const listener of this.#listeners) listener();
   }
 
-  #isOut(place: Place): boolean {
-    if (place !== route53Place) return this.#dark.has(place);
-    return this.#route53 === 'shares-fate' ? this.#dark.has(route53Home) : this.#route53 === 'down';
+  #isDown(place: Place): boolean {
+    if (place !== route53Place) return this.#blackouts.has(place);
+    return this.#route53 === 'shares-fate' ? this.#blackouts.has(route53Home) : this.#route53 === 'down';
   }
 
   #index(place: Place): number {
     const index = this.places.indexOf(place);
-    if (index < 0) throw new RangeError(`no place called ${place}; there are ${this.places.join(', ')}`);
+    if (index < 0) throw new RangeError(`unknown location ${place}; expected one of ${this.places.join(', ')}`);
     return index;
   }
 }

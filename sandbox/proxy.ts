@@ -11,7 +11,7 @@ import { findProgram, startWatchdog } from './redis/server.ts';
 import { freePort } from './world/datastores.ts';
 import { SandboxError } from './world/options.ts';
 
-/** A real HAProxy on free ports of 127.0.0.1. It does not outlive this process. */
+/** A real HAProxy listening on free ports on 127.0.0.1. It does not outlive this process. */
 export interface RunningProxy {
   readonly port: number;
   readonly statusPort: number;
@@ -22,7 +22,7 @@ export interface RunningProxy {
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Packages put HAProxy into sbin, which is often only on root's PATH. script/bootstrap looks in the same folders. */
+/** Packages install HAProxy in sbin, which is often only on root's PATH. script/bootstrap searches the same folders. */
 export const findHaproxy = (searchPath: string = process.env.PATH ?? ''): string | undefined =>
   findProgram('haproxy', searchPath) ?? findProgram('haproxy', searchPath.replaceAll('/bin', '/sbin'));
 
@@ -30,25 +30,33 @@ export const findHaproxy = (searchPath: string = process.env.PATH ?? ''): string
 export const theHaproxy = (): string => {
   const program = findHaproxy();
   if (program) return program;
-  throw new SandboxError('haproxy is not on the PATH: install HAProxy 2.6 or later, such as the package haproxy');
+  throw new SandboxError(
+    'haproxy is not on the PATH: install HAProxy 2.6 or later, for example from the haproxy package',
+  );
 };
 
-/** The version of the HAProxy that would run, such as `2.6.12`. */
+/** Returns the version of the installed HAProxy, such as `2.6.12`. */
 export const haproxyVersion = (): string =>
   /version ([\d.]+)/.exec(execFileSync(theHaproxy(), ['-v'], { encoding: 'utf8' }))?.[1] ?? 'unknown';
 
-/** Runs the files of `gdf proxy`. Resolves once HAProxy listens, which is before its first health checks. */
+/**
+ * Starts HAProxy with the files that `gdf proxy` generates. Resolves once it is listening, which is before its first
+ * health checks.
+ */
 export const startProxy = (plan: ProxyPlan, env: Environment = {}): Promise<RunningProxy> =>
   startHaproxy(proxyFiles(plan), { env });
 
 interface Start {
   readonly env?: Environment;
   readonly flags?: readonly string[];
-  /** The limit of open files, which HAProxy cannot raise. */
+  /** The open file limit, which HAProxy cannot raise. */
   readonly maxFiles?: number | undefined;
 }
 
-/** The same for any files that answer HTTP at `PROXY_STATUS`. Throws `SandboxError` with HAProxy's first alert. */
+/**
+ * Starts HAProxy with any configuration that serves HTTP at `PROXY_STATUS`. Throws `SandboxError` with HAProxy's first
+ * alert.
+ */
 export const startHaproxy = async (
   files: ProxyFiles,
   { env, flags = [], maxFiles }: Start = {},
@@ -81,7 +89,7 @@ export const startHaproxy = async (
   throw new SandboxError(`${program} did not start: ${/\[ALERT\].*/.exec(log)?.[0] ?? log.split('\n')[0]}`);
 };
 
-/** An open port proves nothing: HAProxy may still fail to bind another. */
+/** An open port is not enough, because HAProxy can still fail to bind another port. */
 const answersAt = (port: number): Promise<boolean> =>
   fetch(`http://127.0.0.1:${port}/`, { method: 'HEAD', headers: { connection: 'close' } }).then(
     () => true,

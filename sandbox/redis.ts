@@ -23,55 +23,58 @@ export { type Address, AddressUnavailable } from './relay.ts';
 
 interface RedisOptions extends Beginning {
   readonly network: Network;
-  /** The public port, the same on every loopback address. */
+  /** The public port, which is the same on every loopback address. */
   readonly port: number;
-  /** One cluster per Region, all of one layout. The others copy the one that is `primary`. */
+  /** One cluster per Region, all with the same layout. The others replicate from `primary`. */
   readonly clusters: readonly RedisCluster[];
-  /** @default every client is let in */
+  /** @default no authentication */
   readonly login?: Login | undefined;
-  /** How many clusters of the Region use the same port already. @default 0 */
+  /** The number of clusters in the Region that already use this port. @default 0 */
   readonly clustersAtPort?: number;
-  /** Path of redis-server or valkey-server. @default the one on the PATH */
+  /** The path to redis-server or valkey-server. @default the one on the PATH */
   readonly server?: string;
 }
 
-/** What a client needs besides an address, as options of ioredis. Empty for a cache without TLS and login. */
+/**
+ * The ioredis options that a client needs in addition to the address. Empty for a cache without TLS or authentication.
+ */
 export interface ClientOptions {
   readonly tls?: { readonly ca: string; readonly servername: string };
   readonly password?: string;
 }
 
-/** Real servers of all Regions, behind relays that follow the state of the network. */
+/** The real servers in all Regions, behind relays that enforce the simulated network state. */
 export interface RedisServers extends Omit<Backing, 'create'> {
   readonly clusterMode: boolean;
-  /** Node ids as ElastiCache names them, for example `sessions-use1-001`, or in cluster mode `sessions-use1-0002-001`. */
+  /** Node ids in ElastiCache format, such as `sessions-use1-001`, or `sessions-use1-0002-001` in cluster mode. */
   readonly nodes: readonly string[];
-  /** For a client of any endpoint: one certificate names them all, and their loopback addresses. */
+  /** Valid for every endpoint, because one certificate covers all their names and loopback addresses. */
   readonly clientOptions: ClientOptions;
-  /** The file with the authority of the certificate. Undefined without TLS. */
+  /** The CA certificate file. Undefined without TLS. */
   readonly caFile: string | undefined;
-  /** The servers' processes, for measurements. */
+  /** Returns the server process ids, for measurements. */
   readonly pids: () => number[];
-  /** Every endpoint name → the loopback address for clients outside every Region, for a DNS server. */
+  /** Maps each endpoint name to its loopback address for clients outside the Regions. Used by the DNS server. */
   readonly names: () => Map<string, string>;
   /**
-   * The real address at which a client in `from` reaches `host`:`port`. Undefined if no server here has that endpoint.
+   * Returns the real address at which a client in `from` reaches `host`:`port`. Undefined if none of these servers has
+   * that endpoint.
    */
   readonly addressFor: (from: Place, host: string, port: number) => Address | undefined;
-  /** The same as a table, keyed by endpoint name and by loopback address, for a worker thread. */
+  /** Returns the real addresses as a table for a worker thread, keyed by endpoint name and by loopback address. */
   readonly addressesFrom: (from: Place) => ReadonlyMap<string, Address>;
-  /** One field of the node's own `INFO replication`, read without a relay. Undefined if there is no such field. */
+  /** Reads a field from the node's `INFO replication`, bypassing the relays. Undefined if the field does not exist. */
   readonly replication: (node: string, field: string) => Promise<string | undefined>;
-  /** Ends the node's process at once. Its data is lost. */
+  /** Kills the node's process. Its data is lost. */
   readonly kill: (node: string) => Promise<void>;
-  /** Freezes the node: its connections stay open, but get no answer. */
+  /** Freezes the node. Its connections stay open but get no response. */
   readonly pause: (node: string) => void;
   readonly resume: (node: string) => void;
-  /** Starts a killed node again, without data, in its old place in the replication. */
+  /** Restarts a killed node without data, in its previous replication role. */
   readonly restart: (node: string) => Promise<void>;
-  /** Ends every process and relay. The files stay, because snapshots outlive their cluster. */
+  /** Stops every process and relay. The files are kept, because snapshots outlive their cluster. */
   readonly shutDown: () => Promise<void>;
-  /** Ends every process and relay, and removes the files. */
+  /** Stops every process and relay, and removes the files. */
   readonly stop: () => Promise<void>;
 }
 
@@ -80,7 +83,7 @@ export const startRedis = async (options: RedisOptions): Promise<RedisServers> =
   const { network, port } = options;
   const inClusterMode = options.clusters.some(({ clusterEnabled }) => clusterEnabled);
   const server = usableServer(options.server, inClusterMode);
-  // AWS lets two Regions use the same id. Then the names of the nodes here include their Region.
+  // AWS allows two Regions to use the same id. In that case, the node names include their Region.
   const isAmbiguous = new Set(options.clusters.map(({ id }) => id)).size < options.clusters.length;
   const endpoints = options.clusters
     .flatMap((cluster) => endpointsOf(cluster, network.places.indexOf(cluster.region) + 1, options.clustersAtPort))

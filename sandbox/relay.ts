@@ -8,43 +8,43 @@ export interface Address {
   readonly port: number;
 }
 
-/** Whether bytes get through, and a notification of each change. */
+/** Reports whether traffic can pass, and notifies listeners of changes. */
 interface Gate {
   readonly open: () => boolean;
   readonly onChange: (listener: () => void) => () => void;
 }
 
 export interface Route {
-  /** Called for each connection, so that the target may move. */
+  /** Called for each connection, so that the target can change. */
   readonly target: () => NetConnectOpts;
   readonly gate: Gate;
 }
 
 interface RelayOptions extends Route {
-  /** Port 0 takes any free one. */
+  /** Port 0 selects any free port. */
   readonly listen: Address;
-  /** Another route for one connection. */
+  /** Overrides the route for a single connection. */
   readonly detour?: (client: Socket) => Route | undefined;
 }
 
 export interface Relay {
   readonly address: Address;
-  /** Stops listening for a while. Open connections stay. */
+  /** Temporarily stops listening. Existing connections stay open. */
   readonly stopListening: () => void;
   readonly listenAgain: () => Promise<void>;
   readonly close: () => Promise<void>;
 }
 
-/** Open while packets get through both ways: TCP needs its acknowledgements. */
+/** The gate is only open while packets get through in both directions, because TCP requires acknowledgements. */
 export const networkGate = (network: Network, from: Place, to: Place): Gate => ({
   open: () => network.reaches(from, to) && network.reaches(to, from),
   onChange: (listener) => network.onChange(listener),
 });
 
 /**
- * Forwards TCP connections while the gate is open. A closed gate is a blackout, not a refusal: connections stay open
- * without data in either direction, and new ones are accepted but get no answer. When the gate opens again, the held
- * bytes go on, as TCP's retransmissions would. A connection that its client gave up before it ever got through is
+ * Forwards TCP connections while the gate is open. A closed gate drops traffic instead of refusing it: existing
+ * connections stay open but carry no data, and new connections are accepted but get no response. When the gate reopens,
+ * buffered data is delivered, like TCP retransmissions. A connection that the client abandoned before it got through is
  * dropped.
  */
 export const relay = async (options: RelayOptions): Promise<Relay> => {
@@ -83,7 +83,9 @@ const listening = (server: Server, { host, port }: Address): Promise<Address> =>
     });
   });
 
-/** A process that is being spawned holds a copy of every socket. So a port that was just closed may be taken for a moment. */
+/**
+ * A process that is being spawned has a copy of every socket, so a port that was just closed can briefly remain in use.
+ */
 const listeningAgain = async (server: Server, address: Address, tries = 8): Promise<void> => {
   try {
     await listening(server, address);
@@ -94,7 +96,9 @@ const listeningAgain = async (server: Server, address: Address, tries = 8): Prom
   }
 };
 
-/** The most bytes held for a connection that never got through. Further data waits in the kernel. */
+/**
+ * The maximum number of bytes buffered for a connection that has not got through yet. Further data waits in the kernel.
+ */
 const maximumHeld = 64 * 1024;
 
 interface Way {
@@ -102,14 +106,14 @@ interface Way {
   readonly connect: () => Socket;
 }
 
-/** Carries one accepted, paused connection to its target until either end closes. */
+/** Forwards an accepted, paused connection to its target until either end closes. */
 export const carry = (client: Socket, { gate, connect }: Way): void => {
   client.on('error', () => client.destroy());
   if (gate.open()) join(client, connect(), { gate, held: [] });
   else hold(client, { gate, connect });
 };
 
-/** Waits for the gate to open. Meanwhile the client is read only to notice when it gives up. */
+/** Waits for the gate to open. In the meantime, the client is only read to detect when it disconnects. */
 const hold = (client: Socket, { gate, connect }: Way): void => {
   const held: Buffer[] = [];
   let size = 0;
@@ -132,8 +136,8 @@ const hold = (client: Socket, { gate, connect }: Way): void => {
 };
 
 /**
- * Joins the two ends of one connection: each gets what the other sends while the gate is open. When one end closes, the
- * other is closed too, but only while the gate is open.
+ * Pipes data between the two ends of a connection while the gate is open. When one end closes, the other is also
+ * closed, but only once the gate is open.
  */
 const join = (client: Socket, target: Socket, { gate, held }: { gate: Gate; held: readonly Buffer[] }): void => {
   for (const chunk of held) target.write(chunk);
@@ -168,8 +172,8 @@ const join = (client: Socket, target: Socket, { gate, held }: { gate: Gate; held
 };
 
 /**
- * An address that the sandbox needs is not available. The message is one line that says what to do. Programs exit with
- * status 2.
+ * An address that the sandbox needs is unavailable. The message is a single line that explains what to do. Programs
+ * exit with status 2.
  */
 export class AddressUnavailable extends Error {
   override readonly name = 'AddressUnavailable';
@@ -183,7 +187,7 @@ export class AddressUnavailable extends Error {
 
 const remedies: Readonly<Record<string, (host: string, port: number) => string>> = {
   EADDRINUSE: (host, port) =>
-    `port ${port} on ${host} is taken: choose another port, or end the program that listens there`,
+    `port ${port} on ${host} is in use: choose another port, or stop the program that is using it`,
   // macOS has only 127.0.0.1 by default; Linux has all of 127.0.0.0/8.
   EADDRNOTAVAIL: (host) => `this machine has no address ${host}: add it with  sudo ifconfig lo0 alias ${host}`,
   EACCES: (host, port) => `listening on ${host}:${port} is not permitted: choose a port from 1024 to 65535`,

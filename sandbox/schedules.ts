@@ -7,13 +7,13 @@ interface ScheduleSpec {
   readonly region: string;
   readonly name: string;
   readonly arn: string;
-  /** Infinite for a cron expression: such a schedule fires only at `timesOfDayMs`, and by `fire`. */
+  /** Infinite for a cron expression, which only fires at `timesOfDayMs` or through `fire`. */
   readonly everyMs: number;
-  /** For a cron expression that is the same on every day: its times after midnight UTC. */
+  /** The fire times of a daily cron expression, in milliseconds after midnight UTC. */
   readonly timesOfDayMs?: readonly number[] | undefined;
   readonly targetArn: string;
   readonly roleArn: string;
-  /** JSON text. Without it, the target receives Scheduler's own event. */
+  /** JSON text. If absent, the target receives the default Scheduler event. */
   readonly input?: string | undefined;
   readonly enabled: boolean;
 }
@@ -23,29 +23,34 @@ export interface SchedulesDependencies {
   readonly history: History;
   readonly network: Network;
   readonly account: string;
-  /** `once`: each schedule fires once, at the start. `running`: it then also fires at its rate. */
+  /** `once`: each schedule fires once at startup. `running`: it also keeps firing at its rate. */
   readonly mode: 'once' | 'running' | 'never';
-  /** How long after its scheduled time a target is invoked, in milliseconds. @default at once */
+  /** The delay between the scheduled time and the invocation, in milliseconds. @default no delay */
   readonly lateMs?: () => number;
-  /** Invokes the target asynchronously as the schedule's role. Rejects if that is refused. */
+  /** Invokes the target asynchronously with the schedule's role. Rejects if the invocation is not accepted. */
   readonly invoke: (request: { targetArn: string; roleArn: string; region: string; payload: string }) => Promise<void>;
 }
 
-/** EventBridge Scheduler in all Regions. It plays only rates and times of day, and never retries. */
+/** Simulates EventBridge Scheduler in all Regions. It only supports rates and times of day, and never retries. */
 export interface Schedules {
   /**
-   * Adds a schedule, or changes the one of the same ARN. A change counts from the next time that the schedule fires.
+   * Adds a schedule, or updates the schedule with the same ARN. An update takes effect the next time the schedule
+   * fires.
    */
   readonly add: (spec: ScheduleSpec) => void;
-  /** Deletes a schedule: it never fires again. */
+  /** Deletes a schedule. */
   readonly remove: (arn: string) => void;
   readonly list: () => readonly ScheduleSpec[];
   /**
-   * Starts the enabled schedules, as `mode` says. `phaseMs` is the time until a schedule fires first. The world begins
-   * on an ordinary day: daily schedules have fired already, and are due one period later. @default at once
+   * Starts the enabled schedules according to `mode`. `phaseMs` is the delay until a schedule first fires. The world
+   * starts on an ordinary day, so daily schedules have already fired and are next due one period later. @default no
+   * delay
    */
   readonly start: (phaseMs?: (spec: ScheduleSpec) => number) => void;
-  /** Fires a schedule now, enabled or not. Resolves when the target has accepted it, and rejects if it was refused. */
+  /**
+   * Fires a schedule immediately, even if it is disabled. Resolves once the target has accepted the invocation, and
+   * rejects otherwise.
+   */
   readonly fire: (name: string, region: string) => Promise<void>;
   readonly stop: () => void;
 }
@@ -57,9 +62,9 @@ export const createSchedules = (dependencies: SchedulesDependencies): Schedules 
   const schedules = new Map<string, ScheduleSpec>();
   const cancels = new Set<() => void>();
 
-  /** Calls `act` after `waitMs` with the schedule as it is by then, unless it was removed. */
+  /** Calls `action` after `waitMs` with the latest version of the schedule, unless it has been removed. */
   const later = (waitMs: number, { arn }: ScheduleSpec, act: (current: ScheduleSpec) => void): void => {
-    // A day at a time, because a timer of Node fires at once if its delay is above 25 days.
+    // Waits one day at a time, because a Node timer fires immediately if its delay exceeds 25 days.
     const cancel = clock.after(Math.min(waitMs, dayMs), () => {
       cancels.delete(cancel);
       const current = schedules.get(arn);
@@ -70,7 +75,7 @@ export const createSchedules = (dependencies: SchedulesDependencies): Schedules 
   };
 
   const invoke = (spec: ScheduleSpec, scheduledAt: number): void => {
-    // The history records the refusal, as Scheduler's metrics would.
+    // The history records the failure, as Scheduler's metrics would.
     if (spec.enabled && !network.isDark(spec.region)) fire(spec, { ...dependencies, scheduledAt }).catch(() => {});
   };
 
@@ -104,7 +109,7 @@ export const createSchedules = (dependencies: SchedulesDependencies): Schedules 
     },
     fire: async (name, region) => {
       const spec = [...schedules.values()].find((schedule) => schedule.region === region && schedule.name === name);
-      if (!spec) throw new RangeError(`no schedule called ${name} in ${region}; ${known(schedules.values())}`);
+      if (!spec) throw new RangeError(`no schedule named ${name} in ${region}; ${known(schedules.values())}`);
       await fire(spec, { ...dependencies, scheduledAt: clock.now() });
     },
     stop: () => {
@@ -136,7 +141,7 @@ const fire = async (
   }
 };
 
-/** `Input` with its context attributes filled in (EventBridge Scheduler user guide, "Adding context attributes"). */
+/** Substitutes the context attributes in `Input` (EventBridge Scheduler user guide, "Adding context attributes"). */
 const payloadOf = (
   { input, arn, region }: ScheduleSpec,
   { scheduledAt, account }: { scheduledAt: number; account: string },
@@ -152,14 +157,14 @@ const payloadOf = (
     .replaceAll('<aws.scheduler.attempt-number>', '1');
 };
 
-/** `rate(5 minutes)` in milliseconds; undefined for any other expression. */
+/** Converts `rate(5 minutes)` to milliseconds. Undefined for any other kind of expression. */
 export const rateMs = (expression: string): number | undefined => {
   const [, value, unit = ''] = /^rate\((\d+) (minute|hour|day)s?\)$/.exec(expression) ?? [];
   const unitMs: Readonly<Record<string, number>> = { minute: 60_000, hour: 3_600_000, day: 86_400_000 };
   return value === undefined ? undefined : Number(value) * (unitMs[unit] ?? 0);
 };
 
-/** The times of `cron(30 3,15 * * ? *)` in milliseconds after midnight; undefined for any other form. */
+/** Converts `cron(30 3,15 * * ? *)` to times in milliseconds after midnight. Undefined for any other form. */
 export const timesOfDayMs = (expression: string): readonly number[] | undefined => {
   const [, minute, hours] = /^cron\((\d+) (\d+(?:,\d+)*) \* \* \? \*\)$/.exec(expression) ?? [];
   return hours?.split(',').map((hour) => (Number(hour) * 60 + Number(minute)) * 60_000);

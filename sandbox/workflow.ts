@@ -1,21 +1,23 @@
 /**
- * Runs one Standard execution of an ASL definition (JSONPath).
+ * Runs a Standard execution of an ASL definition (JSONPath).
  *
- * aws-local-stepfunctions 3 evaluates each single state: paths, payload templates, intrinsic functions, choice rules,
- * result paths. What that library lacks, or does differently from Step Functions, is done here:
- * - `$$` in full, with `$$.Execution.Input` inside branches and `$$.Task.Token` (the library has only what it gets);
- * - `lambda:invoke`, `lambda:invoke.waitForTaskToken`, `sns:publish`, `HeartbeatSeconds`, and the errors and causes of
- *   Step Functions;
- * - no limit of 60 s for a Task without `TimeoutSeconds`;
+ * aws-local-stepfunctions 3 evaluates the individual states: paths, payload templates, intrinsic functions, choice
+ * rules and result paths. This module implements the features that the library lacks or handles differently from Step
+ * Functions:
+ * - the full `$$` object, with `$$.Execution.Input` inside branches and `$$.Task.Token` (the library only has what it
+ *   is given);
+ * - `lambda:invoke`, `lambda:invoke.waitForTaskToken`, `sns:publish`, `HeartbeatSeconds`, and Step Functions errors and
+ *   causes;
+ * - no 60 s limit for a Task without `TimeoutSeconds`;
  * - `Retry` and `Catch`: they wait on the sandbox's clock, `States.TaskFailed` never matches `States.Timeout`, and
  *   `States.ALL` never matches `States.DataLimitExceeded` or `States.Runtime`;
- * - `ResultPath: "$"` (the library would write a key called `$`), and a Fail state without `Error`;
- * - the 256 KiB limit, the cancellation of a failed Parallel's other branches, and StopExecution;
- * - the history of events;
- * - redrives: a state that runs again is entered again in the history, and `$$.Execution` counts the redrive.
+ * - `ResultPath: "$"` (the library would write a key named `$`), and a Fail state without `Error`;
+ * - the 256 KiB limit, cancelling the other branches of a failed Parallel state, and StopExecution;
+ * - the event history;
+ * - redrives: a state that reruns is entered again in the history, and `$$.Execution` counts the redrive.
  *
- * Not supported: Map, JSONata, variables, activities, and resources other than Lambda functions and SNS. A Pass whose
- * `Result` is `null`, `false`, `0` or `""` passes its input.
+ * Not supported: Map, JSONata, variables, activities, and resources other than Lambda functions and SNS. A Pass state
+ * whose `Result` is `null`, `false`, `0` or `""` passes its input through.
  */
 
 import { parseJson } from './workflow/dataflow.ts';
@@ -42,7 +44,7 @@ interface ExecutionSpec {
   readonly input: string;
 }
 
-/** How an execution ended. A timeout has neither error nor cause (as DescribeExecution returns it). */
+/** The outcome of an execution. As in DescribeExecution, a timeout has no error or cause. */
 export type Outcome =
   | { readonly status: 'SUCCEEDED'; readonly output: string }
   | {
@@ -56,12 +58,13 @@ export interface Execution {
   /** Never rejects. */
   readonly settled: Promise<Outcome>;
   /**
-   * Ends the execution as ABORTED at once. Functions that it invoked continue. No effect once the execution has ended.
+   * Immediately ends the execution as ABORTED. Functions that it invoked keep running. Has no effect if the execution
+   * has already ended.
    */
   readonly abort: (why?: { error?: string | undefined; cause?: string | undefined }) => void;
   /**
-   * Continues an execution that ended without success: from the state that did not succeed, with the same input and
-   * history, and with a new TimeoutSeconds. The caller must know whether a redrive is allowed.
+   * Resumes an unsuccessful execution from the state that did not succeed, with the same input and history and a fresh
+   * TimeoutSeconds. The caller must check that a redrive is allowed.
    */
   readonly redrive: () => Execution;
 }
@@ -74,7 +77,7 @@ export const runExecution = (spec: ExecutionSpec, ports: WorkflowPorts): Executi
   return drive(spec, ports, { log, progress: new Progress(), startedAt: ports.clock.now(), redrives: 0 });
 };
 
-/** What an execution keeps across its redrives. */
+/** The state that an execution retains across redrives. */
 interface Kept {
   readonly log: EventLog;
   readonly progress: Progress;

@@ -28,8 +28,9 @@ export type { DatastoreServers } from './world/redis-of-world.ts';
 export type { World } from './world/world.ts';
 
 /**
- * Starts a world: Redis servers, DNS, AWS, and in AWS the stacks that `cdk synth` wrote. If the machine or the assembly
- * does not allow that, rejects with `SandboxError`, one line that says what to do. Then nothing is left running.
+ * Starts a world: Redis servers, DNS and a simulated AWS with the stacks from `cdk synth` deployed. If the machine or
+ * the assembly prevents that, rejects with a one-line `SandboxError` that explains what to do, and leaves nothing
+ * running.
  */
 export const startWorld = async (options: WorldOptions = {}): Promise<World> => {
   const cleanup = new Cleanup();
@@ -92,7 +93,8 @@ const start = async (options: WorldOptions, cleanup: Cleanup): Promise<World> =>
   const orchestrator = orchestratorOf({ assembly, targets, stacks, services, lambda, account });
   services.cloudwatch.start();
   const backup = `:${namesIn(config).machine(names.backup)}`;
-  // A scheduled backup would keep its cluster busy for as long as in AWS, and the caller's would have to wait.
+  // A scheduled backup would keep its cluster busy for as long as it does in AWS, which would delay the caller's
+  // backup.
   services.schedules.start(({ targetArn, everyMs }) =>
     options.makesFirstBackups && targetArn.endsWith(backup) ? everyMs : 0,
   );
@@ -141,6 +143,6 @@ const onPort = async <T extends Listening | Dns>(
     return await listen(port);
   } catch (cause) {
     if (Reflect.get(Object(cause), 'code') !== 'EADDRINUSE') throw cause;
-    throw new SandboxError(`port ${port} is taken: choose another with ${flag}`, { cause });
+    throw new SandboxError(`port ${port} is in use: choose another with ${flag}`, { cause });
   }
 };

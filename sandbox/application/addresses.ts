@@ -2,15 +2,16 @@ import type { Environment } from '../aws/services/ecs/model.ts';
 import { isHostIn } from '../aws/services/elasticache/names.ts';
 
 interface Reach {
-  /** The loopback address of each host that exists. */
+  /** The loopback address of each existing host. */
   readonly addresses: ReadonlyMap<string, string>;
-  /** Without peering, the Region of the task. The hosts of all others lead nowhere. */
+  /** The task's Region, if there is no peering. Hosts in all other Regions do not resolve. */
   readonly onlyIn: string | undefined;
 }
 
 /**
- * Puts the loopback address of each host in its place, also in a URL, because no resolver of this machine knows the
- * hosts. The certificates cover these addresses. No two clusters that exist share one, so a task stays with its cluster.
+ * Replaces each host with its loopback address, including inside URLs, because the local resolver cannot resolve these
+ * hosts. The certificates cover these addresses. Existing clusters never share an address, so a task stays connected to
+ * the same cluster.
  */
 export const withAddresses = (environment: Environment, { addresses, onlyIn }: Reach): Environment => {
   const addressOf = (host: string): string =>
@@ -22,6 +23,9 @@ export const withAddresses = (environment: Environment, { addresses, onlyIn }: R
 
 const awsHost = /[\w.-]+\.amazonaws\.com\b/;
 
-/** No name under `invalid` resolves (RFC 6761). The application's error shows the name, and so the cause. */
+/**
+ * Names under `invalid` never resolve (RFC 6761). The name appears in the application's error, where it explains the
+ * cause.
+ */
 const deleted = 'deleted-cluster.invalid';
 const unpeered = 'no-peering.invalid';

@@ -8,15 +8,18 @@ export interface Asked extends Wanted {
   readonly 'no-peering'?: boolean | undefined;
 }
 
-/** What could make a rehearsal mislead, or reach a real cache. Shows no value of `inherited`. Pure. */
+/**
+ * Returns warnings about anything that could make a rehearsal misleading or let it reach a real cache. Never prints a
+ * value from `inherited`. Pure.
+ */
 export const cautionsOf = (config: Config, asked: Asked, inherited: NodeJS.ProcessEnv): readonly Line[] => {
   const hasServices = config.regions.some((region) => servicesIn(config, region).length > 0);
   const isRun = asked.run !== undefined;
   const cautions = [
     hasServices &&
       !asked['no-peering'] &&
-      `The sandbox assumes a path between your VPCs, such as peering. If you have none, ${isRun ? 'add' : 'use --run with'} --no-peering.`,
-    asked['no-peering'] && 'Without peering, a task gets no-peering.invalid in place of each host in another Region.',
+      `The sandbox assumes that your VPCs are connected, for example by peering. If they are not, ${isRun ? 'add' : 'use --run with'} --no-peering.`,
+    asked['no-peering'] && 'Without peering, tasks receive no-peering.invalid instead of any host in another Region.',
     isRun &&
       inherited.REDIS_URL &&
       !isMapped(config, asked, 'REDIS_URL') &&

@@ -5,8 +5,8 @@ import { freePort } from '../world/datastores.ts';
 import type { World } from '../world.ts';
 
 /**
- * One address for the tasks of a service, whose ports change. A new connection goes to the newest healthy task. While
- * the Region is dark, nothing gets an answer.
+ * Provides a stable address for a service's tasks, whose ports change. New connections go to the most recent healthy
+ * task. Connections get no response while the Region is unreachable.
  */
 export const openLoadBalancer = async (
   { network, services }: World,

@@ -10,23 +10,26 @@ import { type PlannedService, plannedServices } from '../world/ecs-services.ts';
 import { hasClusterMode } from '../world/layouts.ts';
 import { cachePassword } from '../world/logins.ts';
 
-/** What the flags ask for. */
+/** The command-line flags that shape the plan. */
 export interface Wanted {
-  /** The datastore or cache of the default variables. @default the first that has services, or else the first */
+  /**
+   * The datastore or cache that supplies the default variables. @default the first one with services, or else the first
+   * one
+   */
   readonly cache?: string | undefined;
-  /** Each is `VARIABLE=parameter` or `VARIABLE=cache/parameter`. */
+  /** Each entry is `VARIABLE=parameter` or `VARIABLE=cache/parameter`. */
   readonly env?: readonly string[] | undefined;
 }
 
-/** The ECS services that a command plays: one in each Region in which the cache has any. */
+/** The ECS services that a command runs as: one in each Region where the cache has services. */
 export interface Plan {
   readonly cache: string;
   readonly services: readonly PlannedService[];
-  /** The variables that come from no parameter. */
+  /** The variables that do not come from a parameter. */
   readonly passwords: Environment;
 }
 
-/** Decides which variable gets which parameter. Throws `UsageError` if nothing would restart the command in AWS. Pure. */
+/** Maps variables to parameters. Throws `UsageError` if nothing would restart the command in AWS. Pure. */
 export const planOf = (config: Config, wanted: Wanted): Plan => {
   const cache = chosenCache(config, wanted);
   const asked = askedIn(config, wanted);
@@ -43,7 +46,7 @@ export const planOf = (config: Config, wanted: Wanted): Plan => {
   return { cache, services, passwords: Object.fromEntries(passwords) };
 };
 
-/** The configuration as if the cache listed a service in each of its Regions, unless it has services. Pure. */
+/** Adds a demo service in each of the cache's Regions, unless the cache already has services. Pure. */
 export const withService = (config: Config, name: string): Config => {
   const cache = cacheIn(config, name);
   if (hasServices(cache)) return config;
@@ -59,7 +62,7 @@ export const withService = (config: Config, name: string): Config => {
   };
 };
 
-/** The name of the datastore or cache that `wanted` means. Throws `UsageError`. */
+/** Returns the name of the datastore or cache that the flags select. Throws `UsageError`. */
 export const chosenCache = (config: Config, { cache }: Wanted): string => {
   const all = [...cachesIn(config)];
   const name = cache ?? (all.find(([, each]) => hasServices(each)) ?? all[0])?.[0] ?? '';
@@ -67,11 +70,11 @@ export const chosenCache = (config: Config, { cache }: Wanted): string => {
   return name;
 };
 
-/** The datastores and caches whose parameters `--env` asks for. Throws `UsageError`. */
+/** Lists the datastores and caches whose parameters `--env` refers to. Throws `UsageError`. */
 export const cachesNamedIn = (config: Config, wanted: Wanted): readonly string[] =>
   askedIn(config, wanted).map(({ cache }) => cache);
 
-/** Whether `--env` gives this variable a value. Throws `UsageError`. */
+/** Whether `--env` sets this variable. Throws `UsageError`. */
 export const isMapped = (config: Config, wanted: Wanted, variable: string): boolean =>
   askedIn(config, wanted).some(({ name }) => name === variable);
 
@@ -79,7 +82,7 @@ const demoService = { cluster: 'sandbox', service: 'application' };
 
 type Cache = Pick<BackedUpCache, 'access' | 'clusterMode' | 'ecsServices' | 'kind' | 'replicationGroups'>;
 
-/** The copy of a datastore has no clients of its own. */
+/** Omits backups of a datastore, which have no clients of their own. */
 const cachesIn = (config: Config): ReadonlyMap<string, Cache> =>
   new Map<string, Cache>([
     ...Object.entries(config.datastores),
@@ -92,7 +95,9 @@ const cacheIn = (config: Config, name: string, place = name): Cache => {
   const caches = cachesIn(config);
   const cache = caches.get(name);
   if (cache) return cache;
-  throw new UsageError(`${place}: no datastore or cache is called '${name}'; there is ${listed([...caches.keys()])}`);
+  throw new UsageError(
+    `${place}: there is no datastore or cache named '${name}'; the configuration has ${listed([...caches.keys()])}`,
+  );
 };
 
 type Source = PlainMember | 'password';
@@ -130,19 +135,17 @@ const defaultsOf = (config: Config, cache: string): readonly Variable[] =>
 const askedIn = (config: Config, wanted: Wanted): readonly Variable[] =>
   (wanted.env ?? []).map((text) => variableOf(config, { text, cache: chosenCache(config, wanted) }));
 
-/** A parameter may also have its whole name, as in a task definition. */
+/** Also accepts the full parameter name, as in a task definition. */
 const variableOf = (config: Config, { text, cache: usual }: { text: string; cache: string }): Variable => {
   const [, name, cache = usual, word] = /^([A-Za-z_]\w*)=(?:(?:\/failover\/)?([^/]+)\/)?([^/]+)$/.exec(text) ?? [];
   if (name === undefined)
     throw new UsageError(
-      `--env takes VARIABLE=parameter or VARIABLE=cache/parameter, such as CACHE_PORT=port, not '${text}'`,
+      `--env expects VARIABLE=parameter or VARIABLE=cache/parameter, such as CACHE_PORT=port, not '${text}'`,
     );
   const sources = sourcesOf(cacheIn(config, cache, `--env ${text}`));
   const source = sources.find((each) => each === word);
   if (source) return { name, cache, source };
-  throw new UsageError(
-    `--env ${text}: ${cache} has only ${listed(sources)}. Put a fixed value into the command of --run`,
-  );
+  throw new UsageError(`--env ${text}: ${cache} has only ${listed(sources)}. Set fixed values in the --run command`);
 };
 
 const firstServicesOf = (config: Config, name: string): readonly PlannedService[] => {
@@ -154,7 +157,7 @@ const firstServicesOf = (config: Config, name: string): readonly PlannedService[
   if (services.length > 0) return services;
   const [region = ''] = Object.keys(cache.replicationGroups);
   throw new UsageError(
-    `${pathOf(config, name)}: without services, nothing restarts your application: add ecsServices: { '${region}': [{ cluster: 'production', service: 'web' }] }, and the same for each Region where it runs`,
+    `${pathOf(config, name)}: without services, nothing restarts your application: add ecsServices: { '${region}': [{ cluster: 'production', service: 'web' }] }, with an entry for each Region where it runs`,
   );
 };
 

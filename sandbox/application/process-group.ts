@@ -2,24 +2,27 @@ import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { setTimeout as wait } from 'node:timers/promises';
 
-/** A shell command, with everything that it starts. */
+/** A shell command and all of its child processes. */
 export interface ProcessGroup {
   /** Undefined if the shell could not be started. */
   readonly id: number | undefined;
   readonly signal: (signal: NodeJS.Signals) => void;
-  /** Resolves with how the command ended, such as `status 1`, after its last line. No process is left then. */
+  /**
+   * Resolves after the last line of output with a description of the exit, such as `status 1`. No processes remain at
+   * that point.
+   */
   readonly ended: Promise<string>;
-  /** Sends SIGTERM, and SIGKILL to what does not end in time. Resolves with `ended`. */
+  /** Sends SIGTERM, then SIGKILL to any process that does not exit in time. Resolves with `ended`. */
   readonly stop: () => Promise<string>;
 }
 
-/** ECS waits 30 s by default. Nobody wants to wait so long after Ctrl-C. */
+/** ECS waits 30 s by default, which is too long to wait after Ctrl-C. */
 const graceMs = 5_000;
 
-/** A process that has left the group may keep the pipes open for ever. */
+/** A process that has left the group can keep the pipes open indefinitely. */
 const lastLinesMs = 500;
 
-/** Starts a command in a process group of its own, so Ctrl-C reaches only the sandbox. */
+/** Starts a command in its own process group, so that Ctrl-C only reaches the sandbox. */
 export const startGroup = (
   command: string,
   { env, onLine }: { readonly env: NodeJS.ProcessEnv; readonly onLine: (line: string) => void },
@@ -29,7 +32,7 @@ export const startGroup = (
   for (const input of pipes) createInterface({ input }).on('line', onLine);
   const closed = new Promise((resolve) => shell.once('close', resolve));
   const exited = new Promise<string>((resolve) => {
-    shell.once('exit', (status, name) => resolve(name ? `the signal ${name}` : `status ${status}`));
+    shell.once('exit', (status, name) => resolve(name ? `signal ${name}` : `status ${status}`));
     shell.once('error', ({ message }) => resolve(`the error ${message}`));
   });
   let isOver = false;
@@ -37,12 +40,12 @@ export const startGroup = (
     try {
       if (shell.pid !== undefined && !isOver) process.kill(-shell.pid, name);
     } catch {
-      // Every process of the group has ended.
+      // Every process in the group has already exited.
     }
   };
   let grace: Promise<unknown> | undefined;
   const ended = exited.then(async (how) => {
-    // At SIGTERM the shell ends at once, while its children still finish their work.
+    // The shell exits immediately on SIGTERM, while its children may still be shutting down.
     await grace;
     signal('SIGKILL');
     isOver = true;

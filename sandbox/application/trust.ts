@@ -5,8 +5,9 @@ import { rootCertificates } from 'node:tls';
 import type { Environment } from '../aws/services/ecs/model.ts';
 
 /**
- * Writes files into `folder`, and returns the variables by which a program trusts the sandbox's authority. Most of these
- * variables replace what a program trusts, so the files also have the public authorities, and those of `inherited`.
+ * Writes trust stores to `folder` and returns the environment variables that make a program trust the sandbox's CA.
+ * Most of these variables replace the default trust store, so the files also include the public CAs and any CAs from
+ * `inherited`.
  */
 export const trusting = (authority: string, { folder, inherited }: Place): Environment => {
   const own = [inherited.SSL_CERT_FILE, inherited.NODE_EXTRA_CA_CERTS].flatMap(certificatesIn);
@@ -33,10 +34,13 @@ const certificatesIn = (file: string | undefined): readonly string[] =>
     readFileSync(file, 'utf8').match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g)) ||
   [];
 
-/** Java's usual one. The store holds nothing secret. */
+/** Java's default password. The store contains no secrets. */
 const storePassword = 'changeit';
 
-/** Java reads no PEM file. This is the format JKS, as OpenJDK's sun.security.provider.JavaKeyStore reads it. */
+/**
+ * Java cannot read PEM files, so this builds a JKS key store in the format of OpenJDK's
+ * sun.security.provider.JavaKeyStore.
+ */
 const keyStoreOf = (certificates: readonly string[]): Buffer => {
   const [magic, version, trustedCertificate] = [0xfeedfeed, 2, 2];
   const createdAt = Buffer.alloc(8);

@@ -20,13 +20,16 @@ import type { Place, Service } from './service.ts';
 
 export type { AskedCall, Front, FrontOptions, Listening, ServiceAnswer } from './front/options.ts';
 
-/** Global services, which have one endpoint for all Regions, and the Region that they sign for and answer as. */
+/**
+ * Global services have a single endpoint. This maps each one to the Region that its requests are signed for and served
+ * from.
+ */
 const GLOBAL_SERVICE_REGIONS: Readonly<Record<string, string>> = { route53: 'us-east-1' };
 
-/** The Region whose endpoint answers this service's clients in `region`. */
+/** Returns the Region whose endpoint serves this service's clients in `region`. */
 export const answeringRegion = (service: string, region: string): string => GLOBAL_SERVICE_REGIONS[service] ?? region;
 
-/** Builds the front: the single entry point for every AWS request of the sandbox's world. */
+/** Builds the front end, which is the single entry point for every AWS request in the sandbox. */
 export const createFront = (options: FrontOptions): Front => {
   const { network, history, account, clock } = options;
   const services = new Map<string, Service>(options.services.map((service) => [service.id, service]));
@@ -45,7 +48,7 @@ export const createFront = (options: FrontOptions): Front => {
     return { sentAt: clock.now(), requestId: `00000000-0000-4000-8000-${String(requests).padStart(12, '0')}` };
   };
 
-  /** Finds out the service, operation and caller of a request, which its history entry names. */
+  /** Identifies the service, operation and caller of a request, for its history entry. */
   const receive = async (request: WireRequest, from: Place) => {
     const { sentAt, requestId } = arrive();
     const address = addressOf(request);
@@ -67,9 +70,7 @@ export const createFront = (options: FrontOptions): Front => {
     (outcome: string, more?: { readonly cause?: unknown; readonly delivered: Outcome }): void =>
       history.append(describeCall(context, { input: parsed.input, outcome, ...more }));
 
-  /**
-   * Performs a call and returns what the caller receives. If the caller receives nothing, the promise hangs or rejects.
-   */
+  /** Executes a call and returns the outcome that reaches the caller. If none does, the promise hangs or rejects. */
   const settle = async (received: Received, signal: AbortSignal | undefined): Promise<DeliveredOutcome> => {
     const { context } = received;
     const { from } = context;
@@ -79,7 +80,7 @@ export const createFront = (options: FrontOptions): Front => {
       return silence(signal);
     };
     /**
-     * Waits until the network path is open again, and then rejects with ECONNRESET: the other end no longer knows the
+     * Waits until the network path is restored, then rejects with ECONNRESET because the peer has dropped the
      * connection.
      */
     const waitForNetwork = async (): Promise<never> => {
@@ -171,7 +172,7 @@ export const createFront = (options: FrontOptions): Front => {
   };
 };
 
-/** A parsed call. Only a call that arrived as bytes has a whole endpoint, with a protocol. */
+/** A parsed call. The endpoint only includes a protocol if the call arrived serialised. */
 interface Received {
   readonly endpoint: Pick<ServiceEndpoint, 'service'>;
   readonly parsed: ParsedCall;
@@ -183,6 +184,9 @@ const halfOf = (response: WireResponse): WireResponse => ({
   body: response.body.subarray(0, response.body.length >> 1),
 });
 
-/** Where a service answers: in its Region, except for Route 53's control plane, which is a place of its own. */
+/**
+ * Returns the network location of a service: its Region, except for the Route 53 control plane, which is a separate
+ * location.
+ */
 const placeOf = ({ service, region }: { service: string; region: string }): Place =>
   service === 'route53' ? route53Place : region;

@@ -1,7 +1,8 @@
 import type { Network } from '../network.ts';
 
 /**
- * Calls back as soon as the network meets `condition`: now, or at a later change. The returned function ends the wait.
+ * Calls back as soon as `condition` is true, either immediately or after a network change. The returned function
+ * cancels the wait.
  */
 export const onceNetworkMeets = (
   { network }: { readonly network: Pick<Network, 'onChange'> },

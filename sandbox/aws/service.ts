@@ -1,33 +1,33 @@
-/** Who signed a request. Unknown credentials act as the account's administrator. */
+/** The identity that signed a request. Unknown credentials act as the account's administrator. */
 export type Principal =
   | { readonly kind: 'administrator' }
-  /** The role of a deployed function, schedule or state machine. Its synthesised policies decide what it may do. */
+  /** The role of a deployed function, schedule or state machine. Its synthesised policies determine its permissions. */
   | {
       readonly kind: 'role';
       readonly roleArn: string;
       /**
-       * The session name of the assumed role, as access-denied messages show it. A function's session has the
-       * function's name.
+       * The session name of the assumed role, as shown in access-denied messages. For a function, this is the function
+       * name.
        */
       readonly session?: string;
     };
 
-/** Where a request comes from: a Region of the sandbox's world, or `outside`, the machine that runs the sandbox. */
+/** The origin of a request: a simulated Region, or `outside` for the machine that runs the sandbox. */
 export type Place = string | 'outside';
 
 /** A request that was parsed and authorised. */
 export interface Call {
   readonly service: ServiceId;
   readonly operation: string;
-  /** The Region of the endpoint that answers (`us-east-1` for Route 53). */
+  /** The Region of the endpoint that serves the call (`us-east-1` for Route 53). */
   readonly region: string;
   readonly from: Place;
   readonly account: string;
   readonly principal: Principal;
   readonly requestId: string;
   /**
-   * Whether the caller's policies allow this operation's action, or `action`, on another resource too. `*` means all
-   * resources. Some answers depend on this: DescribeAlarms omits composite alarms unless it is allowed on `*`.
+   * Whether the caller's policies also allow this operation's action, or `action`, on another resource. `*` means all
+   * resources. Some responses depend on this: DescribeAlarms omits composite alarms unless it is allowed on `*`.
    */
   readonly allows: (resourceArn: string, action?: string) => boolean;
 }
@@ -52,11 +52,13 @@ export type ServiceId =
   | 's3'
   | 'secretsmanager';
 
-/** Answers one operation. Input and output have the shapes of the SDK's commands. Throws `AwsError` to refuse. */
+/**
+ * Handles one operation. Input and output have the shapes of the SDK commands. Throws `AwsError` to reject the call.
+ */
 // biome-ignore lint/suspicious/noExplicitAny: each service file types its own inputs from the SDK.
 export type Operation = (input: any, call: Call) => unknown;
 
-/** One AWS service of the sandbox, over all its Regions. */
+/** A simulated AWS service, covering all Regions. */
 export interface Service {
   readonly id: ServiceId;
   /**
@@ -65,7 +67,9 @@ export interface Service {
   readonly operations: Readonly<Record<string, Operation>>;
 }
 
-/** A refusal, worded as the real service words it. `code` is the wire code (awsQuery codes for query services). */
+/**
+ * An error with the same wording as the real service. `code` is the wire code (the awsQuery code for query services).
+ */
 export class AwsError extends Error {
   override readonly name = 'AwsError';
   readonly code: string;
@@ -81,7 +85,10 @@ export class AwsError extends Error {
   }
 }
 
-/** Who caused an effect, for the history entry of the effect. The entry of the call has the same `requestId`. */
+/**
+ * Identifies the caller that caused an effect, for the effect's history entry. The call's entry has the same
+ * `requestId`.
+ */
 export const causeOf = ({ principal, requestId }: Partial<Pick<Call, 'principal' | 'requestId'>>) => ({
   ...(principal && { principal: principal.kind === 'role' ? principal.roleArn : 'administrator' }),
   ...(requestId !== undefined && { requestId }),

@@ -1,6 +1,6 @@
-/** What an intrinsic function may look up. */
+/** The values that an intrinsic function can look up. */
 export interface Lookup {
-  /** Value of a parameter, a pseudo parameter or a resource; undefined if there is none of that name. */
+  /** Returns the value of a parameter, pseudo parameter or resource, or undefined if the name is unknown. */
   readonly ref: (name: string) => unknown;
   readonly attribute: (logicalId: string, name: string) => unknown;
 }
@@ -8,7 +8,7 @@ export interface Lookup {
 /** The value of `AWS::NoValue`. A property or list item with this value is removed. */
 export const noValue = Symbol('AWS::NoValue');
 
-/** Resolves every intrinsic function in a value. Throws an `Error` whose message names what is missing. */
+/** Resolves every intrinsic function in a value. Throws an `Error` that identifies anything that is missing. */
 export const resolve = (value: unknown, lookup: Lookup): unknown => {
   if (Array.isArray(value)) return value.map((item) => resolve(item, lookup)).filter((item) => item !== noValue);
   if (!isObject(value)) return value;
@@ -16,7 +16,7 @@ export const resolve = (value: unknown, lookup: Lookup): unknown => {
   const [name, argument] = Object.entries(value)[0] ?? [];
   if (Object.keys(value).length === 1 && name !== undefined && (name === 'Ref' || name.startsWith('Fn::'))) {
     const evaluate = functions[name];
-    if (!evaluate) throw new Error(`${name} is not known to the sandbox`);
+    if (!evaluate) throw new Error(`${name} is not supported by the sandbox`);
     return evaluate(argument, lookup);
   }
   const resolved = Object.entries(value).map(([key, item]) => [key, resolve(item, lookup)] as const);
@@ -33,7 +33,7 @@ const list = (value: unknown, lookup: Lookup, name: string): readonly unknown[] 
 
 const known = (name: string, lookup: Lookup): unknown => {
   const value = lookup.ref(name);
-  if (value === undefined) throw new Error(`Ref names ${name}, which is neither a parameter nor a resource`);
+  if (value === undefined) throw new Error(`Ref refers to ${name}, which is neither a parameter nor a resource`);
   return value;
 };
 
@@ -71,7 +71,7 @@ const functions: Readonly<Record<string, Evaluate>> = {
   'Fn::Select': (argument, lookup) => {
     const [index, values] = pairOf(argument, 'Fn::Select');
     const selected = list(values, lookup, 'Fn::Select')[Number(resolve(index, lookup))];
-    if (selected === undefined) throw new Error(`Fn::Select finds nothing at ${JSON.stringify(index)}`);
+    if (selected === undefined) throw new Error(`Fn::Select has no item at index ${JSON.stringify(index)}`);
     return selected;
   },
   'Fn::Split': (argument, lookup) => {
@@ -83,13 +83,13 @@ const functions: Readonly<Record<string, Evaluate>> = {
 export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Two arguments of an intrinsic function. */
+/** Returns the two arguments of an intrinsic function. */
 const pairOf = (value: unknown, name: string): readonly [unknown, unknown] => {
   if (Array.isArray(value) && value.length === 2) return [value[0], value[1]];
   throw new Error(`${name} expects two arguments, found ${JSON.stringify(value)}`);
 };
 
-/** Text, or a value that CloudFormation converts to text. */
+/** Accepts a string, or a value that CloudFormation converts to a string. */
 const textOf = (value: unknown, name: string): string => {
   if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') return String(value);
   throw new Error(`${name} expects text, found ${JSON.stringify(value)}`);

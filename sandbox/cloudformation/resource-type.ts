@@ -29,20 +29,22 @@ export interface DeployContext {
   readonly region: string;
   readonly account: string;
   readonly targets: Targets;
-  /** Generates a name of at most `maximum` characters. */
+  /** Generates a name that is at most `maximum` characters long. */
   readonly generatedName: (maximum: number) => string;
-  /** Path of an asset, by its key in the assets bucket. */
+  /** Returns an asset's path, given its key in the assets bucket. */
   readonly asset: (objectKey: string) => string | undefined;
 }
 
 export interface ResourceType {
-  /** Parses the resolved properties and creates the resource. Throws an `Error` that names the property. */
+  /**
+   * Parses the resolved properties and creates the resource. Throws an `Error` that identifies the invalid property.
+   */
   readonly deploy: (properties: unknown, context: DeployContext) => Deployed | Promise<Deployed>;
 }
 
 /**
- * A resource type: a schema of the properties that it honours, which refuses all others, and a function that creates
- * it.
+ * Defines a resource type from a schema that only accepts the supported properties, and a function that creates the
+ * resource.
  */
 export const resourceType = <T>(
   properties: z.ZodType<T>,
@@ -53,7 +55,7 @@ export const resourceType = <T>(
     if (parsed.success) return deploy(parsed.data, context);
     const problems = parsed.error.issues.map((issue) =>
       issue.code === 'unrecognized_keys'
-        ? `the sandbox does not honour ${[...issue.path, issue.keys.join(', ')].join('.')}`
+        ? `the sandbox does not support ${[...issue.path, issue.keys.join(', ')].join('.')}`
         : `${issue.path.join('.')}: ${issue.message}`,
     );
     throw new Error(problems.join('; '));
@@ -63,9 +65,9 @@ export const resourceType = <T>(
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789';
 
 /**
- * `<stack>-<logical id>-<suffix>`, as CloudFormation names a resource that has no name. The suffix is derived from
- * stack, Region and logical id, so that two runs of the sandbox agree. The first two parts are cut if the name would be
- * too long.
+ * Generates `<stack>-<logical id>-<suffix>`, as CloudFormation does for an unnamed resource. The suffix is derived from
+ * the stack, Region and logical id, so that it is stable across sandbox runs. The first two parts are truncated if the
+ * name would be too long.
  */
 export const physicalName = (
   { stack, region, logicalId }: { stack: string; region: string; logicalId: string },
@@ -74,7 +76,7 @@ export const physicalName = (
   const digest = createHash('sha256').update(`${stack}/${region}/${logicalId}`).digest();
   const suffix = [...digest.subarray(0, 12)].map((byte) => alphabet.charAt(byte % alphabet.length)).join('');
   const room = maximum - suffix.length - 2;
-  // Checkers find a function by its logical id, so the name of a deployment takes no room from that id.
+  // Checkers find a function by its logical id, so the deployment name must not take space away from that id.
   const { length } = stack.replace(/^[a-z0-9]+-(?=failover-)/, '');
   const stackPart = stack.slice(0, Math.max(Math.min(length, Math.floor(room / 2)), room - logicalId.length));
   return `${stackPart}-${logicalId.slice(0, room - stackPart.length)}-${suffix}`;
@@ -83,7 +85,7 @@ export const physicalName = (
 /** The simulated services in which deployed resources are created. */
 export interface Targets {
   readonly iam: Pick<Iam, 'allow' | 'trust'>;
-  /** Documents of the managed policies that were deployed, by ARN. */
+  /** The documents of the deployed managed policies, by ARN. */
   readonly policies: Map<string, unknown>;
   readonly trusts: Trusts;
   readonly permissions: Permissions;
@@ -101,7 +103,9 @@ export interface Targets {
   readonly dynamodb: Pick<Dynamodb, 'ensureTable'>;
 }
 
-/** A statement of a function's resource policy: who may invoke it besides roles of the account. */
+/**
+ * A statement in a function's resource policy, which allows a principal other than the account's roles to invoke it.
+ */
 export interface Permission {
   readonly functionArn: string;
   readonly principal: string;
@@ -117,7 +121,10 @@ export class Permissions {
     this.#granted.push(permission);
   }
 
-  /** Whether this service may invoke the function for this source. A statement that names no source allows any. */
+  /**
+   * Whether this service is allowed to invoke the function for this source. A statement without a source allows any
+   * source.
+   */
   allow(asked: Required<Permission>): boolean {
     return this.#granted.some(
       ({ functionArn, principal, sourceArn, sourceAccount }) =>
@@ -132,7 +139,7 @@ export class Permissions {
 /** `arn:aws:lambda:<region>:<account>:function:<name>`, without version or alias. */
 const unqualified = (arn: string): string => arn.split(':').slice(0, 7).join(':');
 
-/** ArnLike, as Lambda compares SourceArn. */
+/** Implements ArnLike, which Lambda uses to compare SourceArn. */
 const like = (pattern: string, arn: string): boolean =>
   new RegExp(
     `^${pattern
@@ -141,7 +148,7 @@ const like = (pattern: string, arn: string): boolean =>
       .replaceAll('?', '.')}$`,
   ).test(arn);
 
-/** Which services may assume which roles, by the roles' trust policies. */
+/** Tracks which services can assume which roles, based on the roles' trust policies. */
 export class Trusts {
   readonly #services = new Map<string, ReadonlySet<string>>();
 
@@ -152,7 +159,7 @@ export class Trusts {
     this.#services.set(roleArn, new Set(services.map(String)));
   }
 
-  /** Throws the error of the service unless its principal may assume the role. */
+  /** Throws the service's error unless its principal is allowed to assume the role. */
   check(roleArn: string, { service, refusal }: { service: string; refusal: string }): void {
     const trusted = this.#services.get(roleArn);
     if (!trusted) throw new Error(`the role ${roleArn} does not exist`);

@@ -25,9 +25,7 @@ interface Surroundings {
   readonly existing: readonly DeployedStack[];
 }
 
-/**
- * Deploys one stack, each resource after those that it needs. Throws `SandboxError` at the first resource that fails.
- */
+/** Deploys a stack's resources in dependency order. Throws `SandboxError` at the first resource that fails. */
 export const deployStack = async (
   stack: AssembledStack,
   { targets, assets, existing }: Surroundings,
@@ -43,7 +41,7 @@ export const deployStack = async (
     const place = `stack ${stack.name}, ${logicalId} (${type})`;
     const made = await failingAt(place, async () => {
       const kind = registry[type];
-      if (!kind) throw new Error('the sandbox does not know this resource type');
+      if (!kind) throw new Error('the sandbox does not support this resource type');
       return await kind.deploy(resolve(Properties, lookup), contextOf(stack, { logicalId, targets, assets }));
     });
     deployed.set(logicalId, { logicalId, type, ...made });
@@ -53,8 +51,8 @@ export const deployStack = async (
 };
 
 /**
- * Throws if another stack of the Region has one of the exports. AWS does not document when it checks that. In this report,
- * the export was refused before the resources, whose fixed names existed too:
+ * Throws if another stack in the Region already has one of the exports. AWS does not document when it checks this. In
+ * the following report, the export was rejected before the resources, even though their fixed names were also in use:
  * https://shou2017.com/en/post/2023/0328_aws_the_stack_named_cdktoolkit_failed_creation
  */
 const exportsOf = ({ template, region }: AssembledStack, existing: readonly DeployedStack[]): readonly unknown[] => {
@@ -118,13 +116,13 @@ export const lookupIn = (stack: AssembledStack, deployed: ReadonlyMap<string, De
       const value = deployed.get(id)?.attributes?.[attribute];
       if (value !== undefined) return value;
       throw new Error(
-        `Fn::GetAtt names ${id}.${attribute}, which ${template.Resources[id] ? 'has no such attribute here' : 'is no resource'}`,
+        `Fn::GetAtt refers to ${id}.${attribute}, which ${template.Resources[id] ? 'is not an attribute in the sandbox' : 'is not a resource'}`,
       );
     },
   };
 };
 
-/** The logical ids that a value refers to, parameters and unknown names included. */
+/** Lists the logical ids that a value refers to, including parameters and unknown names. */
 const namesIn = (value: unknown): readonly string[] => {
   if (Array.isArray(value)) return value.flatMap(namesIn);
   if (!isObject(value)) return [];
@@ -140,9 +138,7 @@ const namesInText = (argument: unknown): readonly string[] => {
   return [...text.matchAll(/\$\{([^!}][^}]*)\}/g)].map(([, name = '']) => name.split('.')[0] ?? '');
 };
 
-/**
- * The resources of a template, each after those that it needs. Throws an error that names the cycle if there is one.
- */
+/** Sorts a template's resources in dependency order. If there is a cycle, throws an error that lists it. */
 export const inOrder = ({ Resources }: Pick<Template, 'Resources'>): readonly string[] => {
   const ordered = new Set<string>();
   const visit = (id: string, path: readonly string[]): void => {

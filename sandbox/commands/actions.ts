@@ -6,15 +6,15 @@ import { addressCard, cardLines } from './address-card.ts';
 import { inUseOf, killCache, reviveCache, writeToCache } from './backed-up-caches.ts';
 import { UsageError } from './command-line.ts';
 
-/** The actions that another terminal can request from a running sandbox. Each returns the lines to print. */
+/** The actions that another terminal can request from a running sandbox. Each one returns the lines to print. */
 export const actions = {
   blackout: (world: World, [region = '']: readonly string[]) => {
     world.blackout(known(world, region));
-    return [`${region} is dark`];
+    return [`${region} is unreachable`];
   },
   heal: (world: World, [region = '']: readonly string[]) => {
     world.heal(known(world, region));
-    return [`${region} is back`];
+    return [`${region} has recovered`];
   },
   cut: (world: World, [a = '', b = '']: readonly string[]) => {
     world.cut(known(world, a), known(world, b));
@@ -22,7 +22,7 @@ export const actions = {
   },
   mend: (world: World, [a = '', b = '']: readonly string[]) => {
     world.mend(known(world, a), known(world, b));
-    return [`the link between ${a} and ${b} is mended`];
+    return [`the link between ${a} and ${b} is restored`];
   },
   kill: (world: World, [cache = '']: readonly string[]) => killCache(world, cache),
   revive: (world: World, [cache = '']: readonly string[]) => reviveCache(world, cache),
@@ -39,13 +39,13 @@ export type ActionName = keyof typeof actions;
 
 const known = ({ regions }: World, region: string): string => {
   if (regions.includes(region)) return region;
-  throw new UsageError(`no Region called '${region}'; there are ${regions.join(', ')}`);
+  throw new UsageError(`there is no Region named '${region}'; the sandbox has ${regions.join(', ')}`);
 };
 
 const regionState = ({ network, regions }: World, region: string): string => {
-  if (network.isDark(region)) return 'dark';
+  if (network.isDark(region)) return 'unreachable';
   const lost = regions.filter((other) => other !== region && !network.isDark(other) && !network.reaches(region, other));
-  return lost.length > 0 ? `cut from ${lost.join(', ')}` : 'up';
+  return lost.length > 0 ? `cut off from ${lost.join(', ')}` : 'up';
 };
 
 const datastoreLines = (world: World, { name, globalReplicationGroupId }: World['datastores'][number]): string[] => {
@@ -62,11 +62,11 @@ const cacheLines = (world: World, [name, cache]: [string, BackedUpCache]): strin
   const inUse = datastoreBehind(world.config, cache) === undefined ? inUseOf(world, name) : undefined;
   const lines = clustersOf(cache).map(({ region, id }) => {
     const isDead = world.serversOf({ region, id })?.pids().length === 0;
-    const state = isDead ? 'dead' : (world.elasticache.status({ region, id }) ?? 'not there');
+    const state = isDead ? 'dead' : (world.elasticache.status({ region, id }) ?? 'not found');
     const use = inUse?.region === region && inUse.id === id ? ', in use' : '';
     return `  ${region.padEnd(14)} ${state.padEnd(12)} ${id}${use}`;
   });
-  return [`${name}: without a standby`, ...lines, ...publishedLines(world, name)];
+  return [`${name}: no standby`, ...lines, ...publishedLines(world, name)];
 };
 
 const publishedLines = (world: World, name: string): string[] =>

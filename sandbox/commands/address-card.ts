@@ -4,17 +4,17 @@ import { names } from '../../functions/contract/names.ts';
 import type { DatastoreServers, World } from '../world.ts';
 import { cachesWithClients, servedOf } from './backed-up-caches.ts';
 
-/** How to reach a running sandbox: what `up --json` prints. */
+/** The connection details of a running sandbox, as printed by `up --json`. */
 export interface AddressCard {
   readonly endpoint: string;
   readonly account: string;
   readonly regions: readonly string[];
   readonly dns: { readonly host: string; readonly port: number };
-  /** By datastore or cache, then by endpoint name: the address that serves it. */
+  /** The address of each endpoint, by datastore or cache and then by endpoint name. */
   readonly redis: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** The datastores and caches in cluster mode. */
+  /** The datastores and caches with cluster mode enabled. */
   readonly clusterMode: readonly string[];
-  /** By datastore with TLS or a login: the file with the authority of its certificate, and its password. */
+  /** The CA file and the password of each datastore that uses TLS or authentication. */
   readonly access: Readonly<
     Record<string, { readonly caFile?: string | undefined; readonly password?: string | undefined }>
   >;
@@ -54,7 +54,7 @@ export const addressCard = (world: World): AddressCard => {
   };
 };
 
-/** A restore adds servers to a cache, and a deletion takes them away. */
+/** A restore adds servers to a cache, and a deletion removes them. */
 const serversByName = (world: World): ReadonlyMap<string, readonly DatastoreServers[]> => {
   const all = new Map([...world.redis].map(([name, servers]) => [name, [servers]]));
   for (const [name, cache] of cachesWithClients(world.config)) {
@@ -67,7 +67,10 @@ const serversByName = (world: World): ReadonlyMap<string, readonly DatastoreServ
 
 type Played = Pick<World, 'endpoint' | 'config' | 'datastores' | 'stacks'>;
 
-/** Commands of the AWS CLI for the first datastore and the first cache under `backups`, of which either may be absent. Pure. */
+/**
+ * Builds example AWS CLI commands for the first datastore and the first cache under `backups`. Either can be absent.
+ * Pure.
+ */
 export const commandsToTry = (played: Played): readonly string[] => [
   ...datastoreCommands(played),
   ...backupCommands(played),
@@ -92,7 +95,7 @@ const datastoreCommands = (played: Played): readonly string[] => {
   ];
 };
 
-/** Commands that back up the first cache at home, and show what a restore in the other Region would do. */
+/** Commands that back up the first cache in its home Region and dry-run a restore in the other Region. */
 const backupCommands = (played: Played): readonly string[] => {
   const [first] = Object.entries(played.config.backups ?? {});
   if (!first) return [];
@@ -113,7 +116,7 @@ const readEndpoint = (played: Played, region: string, name: string): string =>
 const start = (played: Played, { region, workflow }: { region: string; workflow: string }, input: object): string =>
   `${awsAt(played, region)} stepfunctions start-execution --state-machine-arn ${machinesOf(played, workflow)[region]} --input '${JSON.stringify(input)}'`;
 
-/** The state machines of one workflow, by Region. */
+/** Returns a workflow's state machine ARNs, by Region. */
 const machinesOf = ({ stacks, config }: Played, name: string): Readonly<Record<string, string>> =>
   Object.fromEntries(
     stacks.flatMap(({ region, resources }) =>
@@ -126,7 +129,7 @@ const machinesOf = ({ stacks, config }: Played, name: string): Readonly<Record<s
     ),
   );
 
-/** The card as text. */
+/** Formats the connection details as text. */
 export const cardLines = ({
   endpoint,
   account,
@@ -142,7 +145,7 @@ export const cardLines = ({
   `Regions        ${regions.join(', ')}`,
   `DNS            ${dns.host}:${dns.port}`,
   ...Object.entries(redis).flatMap(([datastore, endpoints]) => [
-    `Redis          ${datastore}${clusterMode.includes(datastore) ? ' in cluster mode' : ''}, port ${Object.values(endpoints)[0]?.split(':')[1]}. Its lines for /etc/hosts:`,
+    `Redis          ${datastore}${clusterMode.includes(datastore) ? ' in cluster mode' : ''}, port ${Object.values(endpoints)[0]?.split(':')[1]}. Add these lines to /etc/hosts:`,
     ...Object.entries(endpoints).map(([host, address]) => `${address.replace(/:.*/, '')} ${host}`),
     ...loginLines(access[datastore]),
   ]),
@@ -157,7 +160,7 @@ const loginLines = ({ caFile, password }: AddressCard['access'][string] = {}): r
   ...(caFile === undefined
     ? []
     : [
-        '  TLS          trust its authority, in Python, Go and Node with:',
+        '  TLS          to trust its CA in Python, Go and Node, run:',
         `    export SSL_CERT_FILE=${caFile} NODE_EXTRA_CA_CERTS=${caFile}`,
       ]),
   ...(password === undefined ? [] : [`  password     ${password}`]),

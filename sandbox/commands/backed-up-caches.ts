@@ -8,9 +8,11 @@ import { PublishedEndpoint } from '../../functions/contract/published-endpoint.t
 import type { DatastoreServers, World } from '../world.ts';
 import { UsageError } from './command-line.ts';
 
-/** What people rehearse with a cache under `backups`. Each action means the cluster that clients use at that moment. */
+/**
+ * Rehearsal actions for a cache under `backups`. Each action applies to the cluster that clients are currently using.
+ */
 
-/** The caches that have clients of their own. The copy of a datastore has none. */
+/** Lists the backed-up caches that have their own clients, which excludes backups of a datastore. */
 export const cachesWithClients = (config: Config): readonly (readonly [string, BackedUpCache])[] =>
   Object.entries(config.backups ?? {}).filter(([, cache]) => datastoreBehind(config, cache) === undefined);
 
@@ -18,33 +20,35 @@ export interface Served extends Cluster {
   readonly servers: DatastoreServers;
 }
 
-/** The clusters of a cache that have servers now. */
+/** Lists a cache's clusters that currently have servers. */
 export const servedOf = (world: World, cache: BackedUpCache): readonly Served[] =>
   clustersOf(cache).flatMap((cluster) => {
     const servers = world.serversOf(cluster);
     return servers ? [{ ...cluster, servers }] : [];
   });
 
-/** The cluster that the parameter names. Undefined if there is no such cluster. */
+/** Finds the cluster that the parameter points to. Undefined if that cluster does not exist. */
 export const inUseOf = (world: World, name: string): Served | undefined =>
   servedAt(world, name, publishedHost(world, name));
 
-/** Ends every server of the cluster in use. ElastiCache still calls it `available`, and replaces nothing. */
+/**
+ * Kills every server in the active cluster. ElastiCache still reports it as `available` and does not replace any nodes.
+ */
 export const killCache = async (world: World, name: string): Promise<readonly string[]> => {
   const { servers, id, region } = theOneInUse(world, name);
   await Promise.all(servers.nodes.map(servers.kill));
-  return [`${id} in ${region} is dead, and its data is lost`];
+  return [`${id} in ${region} is dead and its data is lost`];
 };
 
-/** Starts the killed servers of a cache again, as when ElastiCache replaces nodes. */
+/** Restarts a cache's killed servers, as if ElastiCache had replaced the nodes. */
 export const reviveCache = async (world: World, name: string): Promise<readonly string[]> => {
   const dead = servedOf(world, known(world, name)).filter(({ servers }) => servers.pids().length === 0);
-  if (dead.length === 0) throw new UsageError(`no cluster of ${name} is dead`);
+  if (dead.length === 0) throw new UsageError(`${name} has no dead clusters`);
   await Promise.all(dead.flatMap(({ servers }) => servers.nodes.map(servers.restart)));
-  return dead.map(({ id, region }) => `${id} in ${region} is back, and empty`);
+  return dead.map(({ id, region }) => `${id} in ${region} has restarted with no data`);
 };
 
-/** Writes as applications do that have just started: one follows the parameter, and one the DNS record. */
+/** Writes like two newly started applications: one that reads the parameter, and one that uses the DNS record. */
 export const writeToCache = (world: World, name: string): Promise<readonly string[]> => {
   const { dns } = known(world, name);
   const ways = [{ way: 'parameter', host: publishedHost(world, name) }];
@@ -55,8 +59,9 @@ export const writeToCache = (world: World, name: string): Promise<readonly strin
   return Promise.all(
     ways.map(async ({ way, host }) => {
       const served = servedAt(world, name, host);
-      const result = served && host ? await count(served, { host, key: `writes:${way}` }) : 'leads to no cluster';
-      return `by the ${way.padEnd(9)}  ${result}`;
+      const result =
+        served && host ? await count(served, { host, key: `writes:${way}` }) : 'does not point to a cluster';
+      return `via the ${way.padEnd(9)}  ${result}`;
     }),
   );
 };
@@ -65,19 +70,19 @@ const patienceMs = 2000;
 
 const count = async ({ id, region, servers }: Served, { host, key }: { host: string; key: string }) => {
   const client = clientOf(servers, host);
-  // The command that fails reports the error.
+  // The failing command reports the error.
   client.on('error', () => {});
   try {
-    return `${id} in ${region} took the write: ${key} is ${await client.incr(key)}`;
+    return `${id} in ${region} accepted the write: ${key} is ${await client.incr(key)}`;
   } catch (error) {
     const { name, message } = Object(error);
-    return `${id} in ${region} FAILED: ${name === 'ReplyError' ? message : 'no answer'}`;
+    return `${id} in ${region} FAILED: ${name === 'ReplyError' ? message : 'no response'}`;
   } finally {
     client.disconnect();
   }
 };
 
-/** A client that does not connect a second time. */
+/** Creates a client that does not reconnect. */
 const clientOf = ({ addressFor, port, clientOptions, clusterMode }: DatastoreServers, host: string) => {
   const address = { ...addressFor('outside', host, port) };
   const redisOptions = { ...clientOptions, connectTimeout: patienceMs, commandTimeout: patienceMs };
@@ -91,7 +96,7 @@ const publishedHost = (world: World, name: string): string | undefined => {
   return published?.primary ?? published?.configuration;
 };
 
-/** Clients keep the highest epoch, so a Region that is lost with an older one does not count. */
+/** Clients keep the highest epoch, so an older epoch in a lost Region is ignored. */
 const publishedOf = ({ regions, ssm }: World, name: string): PublishedEndpoint | undefined =>
   regions
     .flatMap(
@@ -105,7 +110,7 @@ const servedAt = (world: World, name: string, host = ''): Served | undefined =>
 
 const theOneInUse = (world: World, name: string): Served => {
   const served = inUseOf(world, name);
-  if (!served) throw new UsageError(`the parameter of ${name} leads to no cluster`);
+  if (!served) throw new UsageError(`the parameter for ${name} does not point to a cluster`);
   return served;
 };
 
@@ -113,6 +118,6 @@ const known = ({ config }: World, name: string): BackedUpCache => {
   const caches = new Map(cachesWithClients(config));
   const cache = caches.get(name);
   if (cache) return cache;
-  const others = caches.size > 0 ? `there is ${[...caches.keys()].join(', ')}` : 'there is none';
-  throw new UsageError(`'${name}' is no cache that only backups protect; ${others}. For a datastore, use blackout`);
+  const others = caches.size > 0 ? `choose from ${[...caches.keys()].join(', ')}` : 'the configuration has none';
+  throw new UsageError(`'${name}' is not a backup-only cache; ${others}. For a datastore, use blackout`);
 };

@@ -6,23 +6,23 @@ import { RedisServerUnusable } from '../redis/server.ts';
 import { SandboxError } from '../world/options.ts';
 import { isEnding } from './on-signals.ts';
 
-/** The command line is wrong. The message is one line that says how to correct it. */
+/** An invalid command line. The message is a single line that explains how to correct it. */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
-/** Parses flags. Throws `UsageError` with what is unknown, and the command that lists the flags. */
+/** Parses flags. Throws a `UsageError` that identifies the unknown flag and refers to the help command. */
 export const parse = <T extends ParseArgsConfig>(config: T, help: string): ReturnType<typeof parseArgs<T>> => {
   try {
     return parseArgs(config);
   } catch (cause) {
-    // The first sentence of Node's message is enough; the others give advice that does not apply here.
+    // Only the first sentence of Node's message is useful. The rest gives advice that does not apply to this program.
     const [said = ''] = String(Reflect.get(Object(cause), 'message')).split(/\. |\n/);
     throw new UsageError(`${said}: see ${help}`, { cause });
   }
 };
 
-/** A whole number within bounds. Throws `UsageError`. */
+/** Parses a whole number within bounds. Throws `UsageError`. */
 export const wholeNumber = (
   flag: string,
   text: string | undefined,
@@ -31,21 +31,21 @@ export const wholeNumber = (
   if (text === undefined) return undefined;
   const number = Number(text);
   if (/^\d+$/.test(text) && number >= least && number <= most) return number;
-  throw new UsageError(`${flag} takes a whole number from ${least} to ${most}, not '${text}'`);
+  throw new UsageError(`${flag} expects a whole number from ${least} to ${most}, not '${text}'`);
 };
 
-/** A TCP or UDP port. 0 takes any free one. */
+/** Parses a TCP or UDP port. 0 selects any free port. */
 export const port = (flag: string, text: string | undefined): number | undefined =>
   wholeNumber(flag, text, { least: 0, most: 65_535 });
 
-/** The port of the sandbox's AWS, as `--port` or `GDF_PORT` names it. */
+/** Returns the port of the sandbox's AWS endpoint, from `--port` or `GDF_PORT`. */
 export const namedPort = (text: string | undefined): number | undefined =>
   port('--port', text) ?? port('GDF_PORT', process.env.GDF_PORT || undefined);
 
 /**
- * Runs a program with the exit status that `main` returns. An error that people can correct becomes one line on stderr
- * and exit status 2. Any other error is a defect, and is printed with its stack. After a signal, an error only shows that
- * work was interrupted, and is not printed.
+ * Runs a program and exits with the status that `main` returns. An error that the user can correct is printed as one
+ * line on stderr, with exit status 2. Any other error is a bug, and is printed with its stack trace. After a signal,
+ * errors only indicate that work was interrupted, so they are not printed.
  */
 export const runProgram = async (name: string, main: () => Promise<number>): Promise<void> => {
   try {
@@ -60,15 +60,17 @@ export const runProgram = async (name: string, main: () => Promise<number>): Pro
   }
 };
 
-/** Node warns of a configuration in a CommonJS package, and advises a change of its package.json that nothing needs. */
+/**
+ * Node warns about a configuration file in a CommonJS package, and recommends an unnecessary change to package.json.
+ */
 export const hideWarningsOfNode = (): void => void process.removeAllListeners('warning');
 
 /** A command of `npm run sandbox -- <name>`. */
 export interface Command {
-  /** As typed after the name. */
+  /** The arguments that follow the command name. */
   readonly arguments: string;
   readonly summary: string;
-  /** Returns the exit status. Throws `UsageError` or `SandboxError` if people can correct the error. */
+  /** Returns the exit status. Throws `UsageError` or `SandboxError` if the user can correct the error. */
   readonly run: (args: readonly string[]) => Promise<number>;
 }
 

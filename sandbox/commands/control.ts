@@ -7,12 +7,14 @@ import type { World } from '../world.ts';
 import { type ActionName, actions } from './actions.ts';
 import { UsageError } from './command-line.ts';
 
-/** The request of the other terminal, and the reply. */
+/** The request from the other terminal, and the reply. */
 const Request = z.strictObject({ action: z.string(), args: z.array(z.string()) });
 export const Reply = z.strictObject({ lines: z.array(z.string()), refused: z.boolean() });
 export type Reply = z.infer<typeof Reply>;
 
-/** Where a running sandbox accepts actions. Web pages can send requests to loopback too, so a token is required. */
+/**
+ * The control endpoint of a running sandbox. A token is required, because web pages can also send requests to loopback.
+ */
 export interface Control {
   readonly url: string;
   readonly token: string;
@@ -45,8 +47,7 @@ export const openControl = async (world: World): Promise<Control> => {
 const answer = async (world: World, token: string, request: IncomingMessage): Promise<Reply> => {
   if (request.headers.authorization !== `Bearer ${token}`) return { lines: ['wrong token'], refused: true };
   const { action, args } = Request.parse(JSON.parse(await text(request)));
-  if (!isAction(action))
-    return { lines: [`this sandbox knows no ${action}: stop it and start it anew`], refused: true };
+  if (!isAction(action)) return { lines: [`this sandbox does not support ${action}: restart it`], refused: true };
   try {
     return { lines: [...(await actions[action](world, args))], refused: false };
   } catch (error) {

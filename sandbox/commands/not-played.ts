@@ -13,51 +13,51 @@ const kindOf = (cache: Cache): BackedUpCache['kind'] => ('restore' in cache ? ca
 const hasIamLogin = ({ access: { auth } }: Cache): boolean => auth !== 'none' && 'iam' in auth;
 const isServerless = (cache: Cache): boolean => kindOf(cache) === 'serverless';
 
-/** Each difference between the sandbox and an account, and which caches it concerns. */
+/** Each way in which the sandbox differs from an AWS account, with the caches that it applies to. */
 const differences: readonly (readonly [concerns: (cache: Cache) => boolean, words: string])[] = [
   [
     (cache) => cache.clusterMode === undefined && !kindOf(cache),
-    'no cluster mode. Set clusterMode: true where a cache has it.',
+    'cluster mode is disabled. Set clusterMode: true if your cache uses it.',
   ],
   [
     (cache) => cache.clusterMode === true && !isServerless(cache),
-    `always ${playedShards} shards, whose nodes announce IP addresses. With TLS, ElastiCache announces host names.`,
+    `there are always ${playedShards} shards, whose nodes announce IP addresses. With TLS, ElastiCache announces host names.`,
   ],
   [
     (cache) => cache.clusterMode === true && 'preference' in cache,
-    'a secondary answers a write with MOVED. What ElastiCache answers is not known.',
+    'a secondary responds to writes with MOVED. It is not known how ElastiCache responds.',
   ],
   [
     isServerless,
-    'one server plays the serverless cache, without its limits and its reader port. It announces an IP address, and refuses only a few of the commands that AWS refuses.',
+    'a single server simulates the serverless cache, without its limits or its reader port. It announces an IP address and only rejects a few of the commands that AWS rejects.',
   ],
   [
     isServerless,
-    'a restore always loads the backup here. Whether AWS does, and what it exports, only a restore test in your account shows.',
+    'a restore always loads the backup in the sandbox. Run a restore test in your account to see what AWS exports and whether it loads.',
   ],
   [(cache) => hasIamLogin(cache) && !isServerless(cache), 'any IAM token is accepted.'],
   [
     (cache) => hasIamLogin(cache) && isServerless(cache),
-    'an IAM token must name the cache and ResourceType=ServerlessCache. Its signature is not checked.',
+    'an IAM token must specify the cache and ResourceType=ServerlessCache. Its signature is not checked.',
   ],
   [
     ({ access: { auth } }) => auth !== 'none' && 'secret' in auth,
-    "the login is the sandbox's password, without your users and access strings.",
+    "authentication uses the sandbox's password instead of your users and access strings.",
   ],
   [
     (cache) => 'clientAlarms' in cache && cache.clientAlarms.length > 0,
-    'the client alarms watch a metric of the sandbox, not yours.',
+    'the client alarms watch a sandbox metric instead of yours.',
   ],
-  [hasServices, 'ECS is simulated, with guessed times. Its tasks run only the command of --run.'],
+  [hasServices, 'ECS is simulated with estimated timings. Its tasks only run the --run command.'],
   [({ network }) => Object.values(network).some(({ control }) => control), 'the control host does not exist.'],
   [(cache) => restoresOf(cache).some(({ warmUp }) => warmUp), 'the warmUp function does not exist.'],
   [
     (cache) => restoresOf(cache).some(({ parameterGroup }) => parameterGroup),
-    'the parameterGroup changes no setting of the servers.',
+    'the parameterGroup has no effect on the servers.',
   ],
 ];
 
-/** What a rehearsal of this configuration does not show. Empty if nothing is to be said. Pure. */
+/** Lists what a rehearsal of this configuration does not cover. Empty if there is nothing to report. Pure. */
 export const notPlayedLines = (config: Config): readonly Line[] => {
   const caches: readonly (readonly [string, Cache])[] = [
     ...Object.entries(config.datastores),
@@ -68,8 +68,8 @@ export const notPlayedLines = (config: Config): readonly Line[] => {
       const names = caches.flatMap(([name, cache]) => (concerns(cache) ? name : []));
       return names.length > 0 ? `${names.join(', ')}: ${words}` : [];
     }),
-    ...(config.permissionsBoundary === undefined ? [] : ['permissionsBoundary forbids nothing.']),
-    ...(config.pager || config.chat ? ['No pager or chat is subscribed.'] : []),
+    ...(config.permissionsBoundary === undefined ? [] : ['permissionsBoundary is not enforced.']),
+    ...(config.pager || config.chat ? ['Your pager and chat are not subscribed.'] : []),
   ];
   return lines.length > 0
     ? [{ text: 'The sandbox differs from your account:', style: 'warn' }, ...lines.map(indented), '']

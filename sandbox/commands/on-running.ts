@@ -10,7 +10,7 @@ interface Action {
   readonly summary: string;
 }
 
-/** A command that acts on a running sandbox. */
+/** Creates a command that acts on a running sandbox. */
 const onRunning = ({ action, takes, summary }: Action): Command => ({
   arguments: takes.map((name) => `<${name}>`).join(' '),
   summary,
@@ -19,7 +19,7 @@ const onRunning = ({ action, takes, summary }: Action): Command => ({
     const { values, positionals } = parse({ args: [...args], options, allowPositionals: true }, helpCommand);
     if (positionals.length !== takes.length)
       throw new UsageError(
-        `${action} takes ${takes.map((name) => `<${name}>`).join(' ') || 'nothing'}: see ${helpCommand}`,
+        `${action} expects ${takes.map((name) => `<${name}>`).join(' ') || 'no arguments'}: see ${helpCommand}`,
       );
     terminal.print(...(await ask(action, { args: positionals, port: namedPort(values.port) })));
     return 0;
@@ -28,13 +28,17 @@ const onRunning = ({ action, takes, summary }: Action): Command => ({
 
 /** The commands that act on a running sandbox. */
 export const onRunningSandbox: Readonly<Record<ActionName, Command>> = {
-  status: onRunning({ action: 'status', takes: [], summary: 'Regions, roles and what is published' }),
-  addresses: onRunning({ action: 'addresses', takes: [], summary: 'how your clients and the AWS CLI reach it' }),
-  blackout: onRunning({ action: 'blackout', takes: ['region'], summary: 'nothing gets into the Region or out of it' }),
-  heal: onRunning({ action: 'heal', takes: ['region'], summary: 'ends a blackout, and every cut of its links' }),
-  cut: onRunning({ action: 'cut', takes: ['region', 'region'], summary: 'only the link between two Regions is lost' }),
-  mend: onRunning({ action: 'mend', takes: ['region', 'region'], summary: 'ends a cut' }),
-  kill: onRunning({ action: 'kill', takes: ['cache'], summary: 'the cluster in use of a cache under backups dies' }),
-  revive: onRunning({ action: 'revive', takes: ['cache'], summary: 'its dead clusters return, empty' }),
+  status: onRunning({ action: 'status', takes: [], summary: 'shows the Regions, roles and published endpoints' }),
+  addresses: onRunning({
+    action: 'addresses',
+    takes: [],
+    summary: 'shows how to connect your clients and the AWS CLI',
+  }),
+  blackout: onRunning({ action: 'blackout', takes: ['region'], summary: 'blocks all traffic to and from the Region' }),
+  heal: onRunning({ action: 'heal', takes: ['region'], summary: 'ends a blackout and restores all its links' }),
+  cut: onRunning({ action: 'cut', takes: ['region', 'region'], summary: 'cuts only the link between two Regions' }),
+  mend: onRunning({ action: 'mend', takes: ['region', 'region'], summary: 'restores a cut link' }),
+  kill: onRunning({ action: 'kill', takes: ['cache'], summary: 'kills the active cluster of a cache under backups' }),
+  revive: onRunning({ action: 'revive', takes: ['cache'], summary: 'restarts its dead clusters, with no data' }),
   write: onRunning({ action: 'write', takes: ['cache'], summary: 'writes to it once, as your application would' }),
 };

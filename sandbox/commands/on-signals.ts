@@ -5,8 +5,8 @@ const signals = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 } as const;
 let ending = false;
 
 /**
- * Whether a signal is ending the process. Ctrl-C also ends child processes, and their failure may be noticed first. So
- * this waits for a whole turn of the event loop, in which a signal that has arrived is handled.
+ * Whether the process is shutting down because of a signal. Ctrl-C also terminates child processes, and their failure
+ * may be detected first. This waits for a full turn of the event loop so that any pending signal is handled.
  */
 export const isEnding = async (): Promise<boolean> => {
   await nextTurn();
@@ -15,8 +15,8 @@ export const isEnding = async (): Promise<boolean> => {
 };
 
 /**
- * Does `work` on the first signal to end, then ends the process with the shell's exit status for that signal. Ignores
- * further signals. The returned function removes the listeners.
+ * Runs `cleanUp` on the first termination signal, then exits with the shell's status for that signal. Further signals
+ * are ignored. The returned function removes the listeners.
  */
 export const onSignals = (work: () => Promise<void>): (() => void) => {
   const end = (status: number): void => {
@@ -40,7 +40,7 @@ export const onSignals = (work: () => Promise<void>): (() => void) => {
 
 const LOOK_MS = 500;
 
-/** npm does not forward SIGTERM. So under npm, a process ends when its parent is gone. */
+/** npm does not forward SIGTERM, so under npm the process exits when its parent is gone. */
 const onOrphaned = (act: () => void): (() => void) => {
   if (process.env.npm_lifecycle_event === undefined) return () => {};
   const parent = process.ppid;

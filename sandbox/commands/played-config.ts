@@ -10,18 +10,20 @@ import { secretArn } from '../aws/services/secretsmanager.ts';
 import { layoutOf } from '../world/layouts.ts';
 import { UsageError } from './command-line.ts';
 
-/** The flags that choose what the sandbox and the drill play. */
+/** The flags that select the configuration for the sandbox and the drill. */
 export interface ConfigFlags extends ConfigChoice {
   readonly tls?: boolean | undefined;
   readonly clusterMode?: boolean | undefined;
-  /** What the caches under `backups` become. Only for the demo. */
+  /** Overrides the kind of the caches under `backups`. Only for the demo. */
   readonly cacheKind?: Kind | undefined;
 }
 
-/** The configuration that the flags ask for, by default the demo. Throws `UsageError` if it cannot be played. */
+/**
+ * Loads the configuration that the flags select, or the demo by default. Throws `UsageError` if it cannot be simulated.
+ */
 export const playedConfig = async (flags: ConfigFlags): Promise<Config> => (await played(flags)).config;
 
-/** The same, with the hash by which gdf recognises the file. */
+/** Loads the configuration, along with the hash that gdf uses to recognise the file. */
 export const played = async ({ config, deployment, ...changes }: ConfigFlags): Promise<Played> => {
   const isDemo = config === undefined && deployment === undefined;
   const written = await (isDemo ? demoConfig() : chosenConfig({ config, deployment })).catch((cause: unknown) => {
@@ -34,7 +36,7 @@ const adapted = (config: Config, { tls, clusterMode, cacheKind }: ConfigFlags): 
   const foreign = config.regions.find((region) => partitionOf(region) !== 'aws');
   if (foreign !== undefined)
     throw new UsageError(
-      `regions: the sandbox cannot play ${foreign}, only the partition aws: rehearse with a copy of the configuration that names such Regions`,
+      `regions: the sandbox cannot simulate ${foreign}, because it only supports the aws partition: rehearse with a copy of the configuration that uses Regions in that partition`,
     );
   const inSandbox = <T extends Cache>(caches: Readonly<Record<string, T>>): Record<string, T> =>
     mapValues(caches, (cache, name) => ({
@@ -55,8 +57,8 @@ const adapted = (config: Config, { tls, clusterMode, cacheKind }: ConfigFlags): 
 type Cache = Pick<BackedUpCache, 'access' | 'kind' | 'network' | 'replicationGroups'>;
 
 /**
- * A serverless cache has TLS, subnets in place of a subnet group, and a user group for any login. The members keep the
- * order of the schema, because the hash of a configuration depends on it.
+ * A serverless cache has TLS, subnets instead of a subnet group, and a user group if it uses authentication. The
+ * members stay in schema order, because the configuration hash depends on the order.
  */
 const ofKind = ({ home, ...cache }: BackedUpCache, kind: Kind | undefined): BackedUpCache => {
   if (kind !== 'serverless') return { home, ...(kind && { kind }), ...cache };
@@ -69,10 +71,10 @@ const ofKind = ({ home, ...cache }: BackedUpCache, kind: Kind | undefined): Back
   return { home, kind, ...cache, restore: BackedUpCache.shape.restore.parse(restore), access };
 };
 
-/** For a configuration whose VPC is given to the construct. The sandbox has one network in each Region. */
+/** A placeholder for configurations that pass their VPC to the construct. The sandbox has one network per Region. */
 const anyVpc = { vpc: 'vpc-0', subnets: ['subnet-0'], securityGroups: ['sg-0'] };
 
-/** The sandbox's clusters have other endpoints than those in AWS. */
+/** The sandbox's clusters have different endpoints from the real clusters. */
 const withOwnEndpoint = (datastore: Datastore): Datastore => {
   const { dns, replicationGroups, access } = datastore;
   if (dns === 'none' || !dns.takeover) return datastore;
@@ -82,7 +84,7 @@ const withOwnEndpoint = (datastore: Datastore): Datastore => {
   return { ...datastore, dns: { ...dns, takeover: { ...dns.takeover, endpoint: primary ?? configuration } } };
 };
 
-/** TLS, and a secret unless the cache has a login already. */
+/** Enables TLS, and adds a secret unless the cache already uses authentication. */
 const secured = ({ access, replicationGroups }: Cache, secret: { name: string; account: string }): Cache['access'] => ({
   ...access,
   tls: true,

@@ -7,7 +7,7 @@ import type { World } from '../world.ts';
 import { UsageError } from './command-line.ts';
 import { openControl, Reply } from './control.ts';
 
-/** Holds a file for each running sandbox of this clone, with the port of its AWS endpoint as name. */
+/** Contains one file for each sandbox that is running from this clone, named after the port of its AWS endpoint. */
 const FOLDER = join(import.meta.dirname, '../../.sandbox/running');
 
 const Note = z.strictObject({ pid: z.number().int(), port: z.number().int(), control: z.string(), token: z.string() });
@@ -28,8 +28,8 @@ export const announce = async (world: World, folder = FOLDER): Promise<() => Pro
 };
 
 /**
- * Requests an action from the running sandbox and returns its lines. Throws `UsageError` or `SandboxError` with one
- * line.
+ * Requests an action from the running sandbox and returns its output lines. Throws a one-line `UsageError` or
+ * `SandboxError`.
  */
 export const ask = async (
   action: string,
@@ -42,7 +42,7 @@ export const ask = async (
     body: JSON.stringify({ action, args }),
     signal: AbortSignal.timeout(10_000),
   }).catch((cause: unknown) => {
-    throw new SandboxError(`the running sandbox does not answer: ${String(cause)}`, { cause });
+    throw new SandboxError(`the running sandbox is not responding: ${String(cause)}`, { cause });
   });
   const { lines, refused } = Reply.parse(await response.json());
   if (refused) throw new UsageError(lines.join(' '));
@@ -56,11 +56,11 @@ const theOne = (running: readonly Note[], port: number | undefined): Note => {
   if (!note) throw new SandboxError(`no sandbox is running${where}: start one with ${sandboxProgram} up`);
   if (!another) return note;
   throw new UsageError(
-    `several sandboxes are running: choose with --port ${wanted.map((each) => each.port).join(', ')}`,
+    `several sandboxes are running: select one with --port ${wanted.map((each) => each.port).join(', ')}`,
   );
 };
 
-/** Removes the files of processes that were killed. */
+/** Lists the running sandboxes, and removes the files of processes that were killed. */
 const runningIn = (folder: string): readonly Note[] =>
   files(folder).flatMap((name) => {
     const file = join(folder, name);
@@ -74,7 +74,7 @@ const files = (folder: string): readonly string[] => {
   try {
     return readdirSync(folder).filter((name) => name.endsWith('.json'));
   } catch {
-    // The folder does not exist before the first sandbox.
+    // The folder does not exist until the first sandbox starts.
     return [];
   }
 };

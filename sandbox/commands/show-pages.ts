@@ -7,10 +7,13 @@ import type { Entry } from '../history.ts';
 import type { World } from '../world.ts';
 import { cachesWithClients } from './backed-up-caches.ts';
 
-/** The address of a running sandbox, and what it plays. */
+/** The endpoint and configuration of a running sandbox. */
 type Reach = Pick<World, 'endpoint' | 'config'>;
 
-/** Prints what to type, and then each page as it is sent. `file` is the configuration, unless the demo is played. */
+/**
+ * Prints the getting-started commands, then each page as it is sent. `file` is the configuration file, or undefined for
+ * the demo.
+ */
 export const showPages = (world: World, file: string | undefined): void => {
   terminal.print(...bannerOf(world, file));
   const show = (entry: Entry): void => terminal.print(...pageEntryLines(entry, world));
@@ -26,20 +29,20 @@ const portFlag = ({ endpoint }: Reach): string => {
 const gdfFlags = (reach: Reach): string => ` --sandbox${portFlag(reach)}`;
 
 /**
- * A page as the terminal of the sandbox shows it, or nothing for another entry. Its commands get the options that reach
- * the sandbox: its clusters may have the names of real ones. Pure.
+ * Formats a page for the sandbox's terminal, and returns nothing for other entries. Adds the sandbox options to the
+ * page's commands, because sandbox clusters can share names with real ones. Pure.
  */
 export const pageEntryLines = ({ kind, at, region, name, detail }: Entry, reach: Reach): readonly Line[] => {
   if (kind !== 'page' && kind !== 'notice') return [];
   const message = String(detail?.message);
   const { AlarmName, NewStateValue, OldStateValue, NewStateReason, AlarmDescription } = Object(parseJson(message));
   const heading = `${new Date(at).toISOString().slice(11, 19)} UTC ${region}`;
-  // The chat repeats the page. A new alarm sends an `OK` that resolves nothing.
+  // Chat messages duplicate the page. A new alarm sends an `OK` that does not resolve anything.
   const isIncident =
     name === namesIn(reach.config).pagerTopic && !(NewStateValue === 'OK' && OldStateValue === 'INSUFFICIENT_DATA');
   if (kind === 'notice')
     return isIncident ? [{ text: `${heading} ${name}: ${NewStateValue} ${AlarmName}`, style: 'dim' }] : [];
-  // A command in one line is never wrapped, so it can be pasted.
+  // A single-line command is never wrapped, so it can be pasted.
   const text = AlarmName ? `${AlarmDescription}\nReason: ${NewStateReason}` : message.replace(/\\\n */g, '');
   return [
     '',
@@ -48,13 +51,13 @@ export const pageEntryLines = ({ kind, at, region, name, detail }: Entry, reach:
   ];
 };
 
-/** A link to the console would lead to the real account, where the page's input starts a real run. */
+/** A console link would open the real account, where the page's input would start a real run. */
 const withoutConsole = (text: string): string =>
   text.replace(/^Console: .*\n/gm, '').replace(/^https:\/\/\S+\.console\..*/gm, '(The sandbox has no console.)');
 
 /**
- * The sandbox gets a page only as text, as any subscriber does. A command of gdf stands in a line of its own, in
- * backticks, or after a colon up to the end of the sentence.
+ * Like any subscriber, the sandbox only receives a page as text. A gdf command appears on its own line, in backticks,
+ * or between a colon and the end of the sentence.
  */
 const pointed = (line: string, reach: Reach): string =>
   line
@@ -69,31 +72,31 @@ const bannerOf = (world: World, file: string | undefined): readonly Line[] => {
   const port = portFlag(world);
   const [cache] = cachesWithClients(world.config)[0] ?? [];
   const ofCache = [
-    [`${sandboxProgram} write ${cache}${port}`, '# plays your application'],
-    [`${sandboxProgram} kill ${cache}${port}`, '# only the cache dies'],
+    [`${sandboxProgram} write ${cache}${port}`, '# writes like your application'],
+    [`${sandboxProgram} kill ${cache}${port}`, '# kills only the cache'],
   ];
   return [
-    { text: 'To rehearse an outage, type in another terminal:', style: 'strong' },
+    { text: 'To rehearse an outage, run these in another terminal:', style: 'strong' },
     ...columns([
-      [pointed('gdf status', world), '# who can write'],
+      [pointed('gdf status', world), '# shows who can write'],
       ...(cache !== undefined && world.datastores.length === 0 ? ofCache : []),
       [`${sandboxProgram} blackout ${primary}${port}`, '# then follow the pages'],
-      [`${sandboxProgram} heal ${primary}${port}`, '# brings it back'],
-      [`${sandboxProgram} addresses${port}`, '# for your clients'],
+      [`${sandboxProgram} heal ${primary}${port}`, '# ends the outage'],
+      [`${sandboxProgram} addresses${port}`, '# shows how to connect'],
     ]).map(indented),
     '',
-    `This sandbox plays ${file ?? 'the demo'} at ${world.endpoint}, without AWS.`,
+    `This sandbox simulates ${file ?? 'the demo'} at ${world.endpoint}, without AWS.`,
     ...waitLines(world),
-    'Pages appear below, with commands that reach only the sandbox. Ctrl-C ends it.',
+    'Pages appear below, with commands that only affect the sandbox. Press Ctrl-C to stop.',
   ];
 };
 
-/** The sandbox runs in real time. Without this line, it seems to ignore the blackout. */
+/** The sandbox runs in real time. Without this line, it would appear to ignore the blackout. */
 const waitLines = ({ config, elasticache }: World): readonly string[] => {
   const [first] = Object.values(config.datastores);
   return first
-    ? [`An outage must last ${first.policy.persistence} s (policy.persistence) before a run acts or asks.`]
+    ? [`An outage must last ${first.policy.persistence} s (policy.persistence) before a run acts or requests approval.`]
     : [
-        `An outage is paged after about four minutes, and ElastiCache takes ${elasticache.delays.createCluster / 60_000} minutes for a restore.`,
+        `You are paged about four minutes into an outage, and a restore takes ${elasticache.delays.createCluster / 60_000} minutes.`,
       ];
 };

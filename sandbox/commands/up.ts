@@ -22,22 +22,22 @@ const options = {
   'no-peering': { type: 'boolean' },
 } as const;
 
-/** Starts a sandbox and keeps it running until a signal ends it, with all its processes. */
+/** Starts a sandbox and keeps it running until a signal stops it and all of its processes. */
 export const up: Command = {
   arguments: '[options]',
-  summary: 'starts a sandbox and prints every page; Ctrl-C ends it',
+  summary: 'starts a sandbox and prints every page; Ctrl-C stops it',
   run: async (args) => {
     const { values } = parse({ args: [...args], options }, helpCommand);
-    if (values.demo && values.config !== undefined) throw new UsageError('give either --demo or --config');
+    if (values.demo && values.config !== undefined) throw new UsageError('specify either --demo or --config');
     const { deployment } = values;
-    if (values.demo && deployment !== undefined) throw new UsageError('give either --demo or --deployment');
+    if (values.demo && deployment !== undefined) throw new UsageError('specify either --demo or --deployment');
     const ports = portsOf(values);
 
     const ending: (() => Promise<void>)[] = [];
     onSignals(async () => {
       for (const end of ending.reverse()) await end();
     });
-    // Imported only here, so that the other commands start fast.
+    // Imported lazily, so that the other commands start quickly.
     const [{ configInFolder }, { played }, { notPlayedLines }, { rehearsalOf }, { cautionsOf }] = await Promise.all([
       import('../../cli/config.ts'),
       import('./played-config.ts'),
@@ -69,10 +69,10 @@ const showStep = (step: string): void => terminal.say({ text: `${step} …`, sty
 
 type StartOptions = Played & WorldOptions & Required<Pick<WorldOptions, 'onStep'>>;
 
-/** Starts a world in which the first checks and backups are done. Adds to `ending` what a signal must end. */
+/** Starts a world and runs its first checks and backups. Adds the cleanup steps for a signal to `cleanupSteps`. */
 const start = async (options: StartOptions, ending: (() => Promise<void>)[]): Promise<World> => {
   const { config, onStep } = options;
-  onStep('Building the functions and the templates');
+  onStep('Building the functions and templates');
   const { assemblyOf, startWorld } = await import('../world.ts');
   const assembly = await assemblyOf(config);
   const world = await startWorld({
@@ -88,7 +88,7 @@ const start = async (options: StartOptions, ending: (() => Promise<void>)[]): Pr
   await countFirstChecks(world);
   await makeFirstChecks(world);
   await watchCachesFirst(world);
-  if (Object.keys(config.backups ?? {}).length > 0) onStep('Making the first backups');
+  if (Object.keys(config.backups ?? {}).length > 0) onStep('Taking the first backups');
   await (await import('../world/first-backups.ts')).makeFirstBackups(world);
   ending.push(await announce(world));
   return world;

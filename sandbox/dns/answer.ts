@@ -2,7 +2,7 @@ import { isInZone, type RecordSet, valuesOf } from '../aws/services/route53/reco
 import { characterStrings } from '../aws/services/route53/request.ts';
 import type { PublishedZone } from '../aws/services/route53/zone.ts';
 
-/** One record of an answer. Names have no trailing dot. `data` is an address, a name, a TXT's strings or an SOA. */
+/** A record in a DNS response. Names have no trailing dot. `data` is an address, a name, TXT strings or an SOA. */
 export type Answer =
   | {
       readonly name: string;
@@ -24,28 +24,25 @@ interface Soa {
 }
 
 /**
- * The answer to a question. `NOERROR` without an answer of the asked type: the name exists, but has no record of that
+ * The response to a query. `NOERROR` without a matching answer means that the name exists but has no record of that
  * type.
  */
 export interface Resolution {
   readonly rcode: 'NOERROR' | 'NXDOMAIN' | 'REFUSED';
-  /** The chain of CNAMEs, then the records at its end. */
+  /** The CNAME chain, followed by the records at its end. */
   readonly answers: readonly Answer[];
-  /** The SOA that says how long a negative answer may be cached. */
+  /** The SOA that specifies how long a negative answer can be cached. */
   readonly authorities: readonly Answer[];
 }
 
-/** The record sets of a name, or undefined if the zone has no such name. */
+/** Returns the record sets for a name, or undefined if the name does not exist in the zone. */
 export const setsAt = (zone: PublishedZone, name: string): readonly RecordSet[] | undefined => {
   const own = zone.sets.filter(({ Name }) => Name === name);
   if (own.length > 0) return own;
   return hasNode(zone, name) ? [] : undefined;
 };
 
-/**
- * The zone that a name belongs to: the one with the longest name. A private zone comes before a public one of the same
- * name.
- */
+/** Finds the most specific zone for a name. A private zone takes precedence over a public zone with the same name. */
 export const zoneFor = (zones: readonly PublishedZone[], name: string): PublishedZone | undefined =>
   zones
     .filter((zone) => isInZone(name, zone.name))
@@ -55,7 +52,7 @@ export const zoneFor = (zones: readonly PublishedZone[], name: string): Publishe
 const hasNode = (zone: PublishedZone, name: string): boolean =>
   name === zone.name || zone.sets.some(({ Name }) => isInZone(Name, name));
 
-/** A record set's values as DNS answers. There are none for types that the server cannot encode. */
+/** Converts a record set's values to DNS answers. Skips types that the server cannot encode. */
 export const toAnswers = (set: RecordSet, name: string): Answer[] =>
   valuesOf(set).flatMap((value) => {
     const answer = toAnswer(set.Type, value, { name, ttl: set.TTL ?? 60 });
@@ -80,7 +77,7 @@ const toAnswer = (type: string, value: string, common: { name: string; ttl: numb
   }
 };
 
-/** `Name` as DNS libraries write it, without the trailing dot. */
+/** Removes the trailing dot, as DNS libraries do. */
 export const dotless = (name: string): string => name.replace(/\.$/, '');
 
 const soa = ([mname = '', rname = '', ...numbers]: readonly string[]) => {

@@ -8,10 +8,10 @@ const RECURSION_DESIRED = 1 << 8;
 const RECURSION_AVAILABLE = 1 << 7;
 const OPCODE = 0xf << 11;
 const RCODES = { NOERROR: 0, FORMERR: 1, NXDOMAIN: 3, NOTIMP: 4, REFUSED: 5 } as const;
-/** The most bytes that UDP carries, unless the client says that it accepts more (RFC 1035, 2.3.4). */
+/** The maximum size of a UDP response, unless the client advertises a larger one (RFC 1035, 2.3.4). */
 const UDP_BYTES = 512;
 
-/** A question and its answer, for callers that record them. */
+/** A query and its response, for callers that record them. */
 export interface Exchange {
   readonly name: string;
   readonly type: string;
@@ -19,8 +19,8 @@ export interface Exchange {
 }
 
 /**
- * Answers one query packet. Returns undefined if the packet is no query. An answer that is too long for UDP is marked
- * as truncated, so that the client asks again over TCP.
+ * Responds to one query packet. Returns undefined if the packet is not a query. A response that is too large for UDP is
+ * marked as truncated, so that the client retries over TCP.
  */
 export const answerPacket = (
   query: Buffer,

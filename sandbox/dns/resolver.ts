@@ -3,27 +3,28 @@ import type { PublishedZone } from '../aws/services/route53/zone.ts';
 import { type Answer, dotless, type Resolution, setsAt, toAnswers, zoneFor } from './answer.ts';
 
 export interface ResolverDependencies {
-  /** The zones as they have propagated: `route53.published`. */
+  /** The propagated zones, from `route53.published`. */
   readonly zones: () => readonly PublishedZone[];
-  /** ElastiCache endpoint names (no trailing dot) and the address each has now. */
+  /** Maps ElastiCache endpoint names (without a trailing dot) to their current addresses. */
   readonly names: () => ReadonlyMap<string, string>;
 }
 
 export interface Resolver {
   /**
-   * Answers at once from what has propagated, and follows CNAMEs to their end. `type` is a DNS type, `ANY` included.
+   * Resolves a name synchronously from the propagated data, following CNAMEs to the end. `type` is a DNS type,
+   * including `ANY`.
    */
   readonly resolve: (name: string, type: string) => Resolution;
 }
 
-/** ElastiCache's own names: https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Endpoints.html */
+/** The ElastiCache endpoint domain: https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Endpoints.html */
 const ELASTICACHE = 'cache.amazonaws.com.';
 const ENDPOINT_TTL = 5;
 const CHAIN_MAX = 8;
 
 /**
- * Route 53's data plane and ElastiCache's names, as the resolver of a VPC sees them. An answer does not depend on the
- * control planes, so it is the same while us-east-1 is dark.
+ * Resolves Route 53 and ElastiCache names, as a VPC resolver does. Responses do not depend on the control planes, so
+ * they are unaffected by an outage in us-east-1.
  */
 export const createResolver = ({ zones, names }: ResolverDependencies): Resolver => {
   const step = (name: string, type: string): Resolution => {
@@ -40,8 +41,7 @@ export const createResolver = ({ zones, names }: ResolverDependencies): Resolver
         answers.push(...found);
         const [cname] = found;
         if (cname?.type !== 'CNAME' || type === 'CNAME' || type === 'ANY')
-          // If a chain of CNAMEs leaves what this server knows, the answer ends there. The client must resolve the
-          // rest.
+          // If a CNAME chain leaves this server's zones, the response ends there and the client must resolve the rest.
           return { rcode: rcode === 'REFUSED' && answers.length > 0 ? 'NOERROR' : rcode, answers, authorities };
         name = normaliseName(cname.data);
       }
@@ -69,7 +69,7 @@ const zoneAnswer = (zone: PublishedZone, name: string, type: string): Resolution
   const wanted = type === 'ANY' ? [...byType.keys()] : [byType.has('CNAME') ? 'CNAME' : type];
   const answers = [...byType]
     .filter(([each]) => wanted.includes(each))
-    // Of several weighted sets, the first one answers. An alias has no answer.
+    // If there are several weighted sets, the first one is returned. Alias records are not resolved.
     .flatMap(([, [first]]) => (first ? toAnswers(first, dotless(name)) : []));
   return { rcode: 'NOERROR', answers, authorities: answers.length > 0 ? [] : authorities };
 };

@@ -8,21 +8,21 @@ import { serverless } from './actions/serverless.ts';
 import { stores } from './actions/stores.ts';
 import type { Conditions } from './conditions.ts';
 
-/** By service and operation. An operation without a row is denied. */
+/** The permissions table, keyed by service and operation. An operation without a row is denied. */
 const rows: Readonly<Record<string, Row>> = { ...stores, ...backups, ...serverless, ...containers, ...runtime };
 
-/** What the table must know about a call. */
+/** The details of a call that the table needs. */
 export interface Site {
   readonly service: ServiceId;
   readonly operation: string;
   readonly region: string;
   readonly account: string;
   readonly principal: Principal;
-  /** Finds the state machine that waits for a task token, if it is known. */
+  /** Finds the state machine that is waiting for a task token, if any. */
   readonly stateMachineOf?: ((taskToken: string) => string | undefined) | undefined;
 }
 
-/** The accesses that a call needs, all of them. Undefined if the table has no row for the operation. */
+/** Lists all the permissions that a call requires. Undefined if the table has no row for the operation. */
 export const accessOf = (site: Site, input: unknown): readonly Access[] | undefined => {
   const needs = rows[`${site.service}:${site.operation}`]?.(Object(input), site);
   if (!needs) return undefined;
@@ -32,11 +32,11 @@ export const accessOf = (site: Site, input: unknown): readonly Access[] | undefi
   return [...own, ...others].map((need) => ({ ...need, conditions: { ...common(site), ...need.conditions } }));
 };
 
-/** The IAM action with the operation's own name. */
+/** Returns the IAM action that has the same name as the operation. */
 const actionOf = ({ service, operation }: Site): string =>
   `${{ monitoring: 'cloudwatch', sns: 'SNS' }[String(service)] ?? service}:${operation}`;
 
-/** Whether a call is allowed, and a function that says whether its first action is allowed on another resource too. */
+/** Authorises a call. Also returns a function that checks whether its first action is allowed on another resource. */
 export const judge = (authorize: Authorize, site: Site, input: unknown) => {
   const accesses = accessOf(site, input);
   const verdict = accesses ? verdictOf(authorize, site, accesses) : notInTable(site);
@@ -62,13 +62,13 @@ const verdictOf = (authorize: Authorize, site: Site, accesses: readonly Access[]
 const notInTable = (site: Site): { allowed: true } | Refusal => {
   if (site.principal.kind === 'administrator') return { allowed: true };
   const action = actionOf(site);
-  const reason = `because the sandbox's table of actions (sandbox/iam/actions) has no row for ${action}`;
+  const reason = `because the sandbox's action table (sandbox/iam/actions) has no row for ${action}`;
   return { allowed: false, action, resource: '*', reason };
 };
 
 /**
- * Condition keys that every request has. Real functions always use TLS, so `aws:SecureTransport` is true, although the
- * sandbox speaks HTTP.
+ * The condition keys that every request has. `aws:SecureTransport` is true even though the sandbox uses HTTP, because
+ * real functions always use TLS.
  */
 const common = ({ region, account, principal }: Site): Conditions => ({
   'aws:RequestedRegion': region,

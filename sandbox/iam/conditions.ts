@@ -16,7 +16,7 @@ const positive: Readonly<Record<string, Compare>> = {
   Bool: folded,
 };
 
-/** Each of these holds if its positive operator does not. */
+/** Each of these operators is the negation of the operator that it maps to. */
 const negative: Readonly<Record<string, string>> = {
   StringNotEquals: 'StringEquals',
   StringNotEqualsIgnoreCase: 'StringEqualsIgnoreCase',
@@ -25,7 +25,7 @@ const negative: Readonly<Record<string, string>> = {
   ArnNotLike: 'ArnLike',
 };
 
-/** Whether all conditions hold. If the sandbox cannot evaluate a key or an operator, the result names it instead. */
+/** Whether all conditions are met. If the sandbox cannot evaluate a key or an operator, returns the reason instead. */
 export const conditionsHold = (
   conditions: readonly Condition[],
   request: Conditions,
@@ -39,7 +39,7 @@ const conditionHolds = (condition: Condition, request: Conditions): boolean | { 
     /^(?:(ForAllValues|ForAnyValue):)?(.+?)(IfExists)?$/.exec(condition.operator) ?? [];
   const found = requestValue(request, condition.key);
   if (found === undefined && !isEvaluated(condition.key))
-    return { unknown: `the sandbox does not know the condition key ${condition.key}` };
+    return { unknown: `the sandbox does not support the condition key ${condition.key}` };
   if (condition.operator === 'Null')
     return condition.values.some((v) => (v.toLowerCase() === 'true') === (found === undefined));
   const compare = positive[name] ?? positive[negative[name] ?? ''];
@@ -52,21 +52,20 @@ const conditionHolds = (condition: Condition, request: Conditions): boolean | { 
   const values = typeof found === 'string' ? [found] : found;
   if (set === 'ForAllValues') return values.every(accepts);
   if (set === 'ForAnyValue') return values.some(accepts);
-  // A multivalued key with a plain operator is a mistake in the policy, and AWS advises against it. Here every value
-  // must match.
+  // AWS advises against using a multivalued key with a plain operator. The sandbox requires every value to match.
   return values.length > 0 && values.every(accepts);
 };
 
 /**
- * Whether a condition holds if the request lacks the key: ForAllValues and the negated plain operators do, the others
- * do not.
+ * Whether a condition is met when the key is missing from the request. This is only true for ForAllValues and negated
+ * plain operators.
  */
 const missingKeyHolds = (set: string | undefined, name: string): boolean =>
   set === 'ForAllValues' || (set === undefined && name in negative);
 
 /**
- * The condition keys that the sandbox sets whenever AWS would. A condition on any other key denies, because the sandbox
- * does not know whether AWS would set that key.
+ * The condition keys that the sandbox sets whenever AWS would. A condition on any other key denies the request, because
+ * it is unknown whether AWS would set that key.
  */
 const evaluated: ReadonlySet<string> = new Set(
   [
@@ -78,7 +77,8 @@ const evaluated: ReadonlySet<string> = new Set(
     'aws:PrincipalType',
     'aws:PrincipalIsAWSService',
     'aws:ViaAWSService',
-    // Present only if an AWS service acts for one of its own resources. A role's own calls do not have these keys.
+    // Only present when an AWS service acts on behalf of one of its resources. Direct calls from a role do not have
+    // these keys.
     'aws:SourceArn',
     'aws:SourceAccount',
     'cloudwatch:namespace',

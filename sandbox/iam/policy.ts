@@ -4,7 +4,7 @@ const literally = (literal: string): string => literal.replace(/[\\^$.*+?()[\]{}
 
 type Compile = (pattern: string) => RegExp;
 
-/** Caches compiled patterns: the same few occur again and again. */
+/** Caches compiled patterns, because the same few are used repeatedly. */
 const remembering = (compile: Compile): Compile => {
   const compiled = new Map<string, RegExp>();
   return (pattern) => {
@@ -31,23 +31,22 @@ const arn = remembering((pattern) => {
   return new RegExp(`^${source}$`, 's');
 });
 
-/** `*` is any text, `?` any one character. */
+/** `*` matches any text, and `?` matches any single character. */
 export const matchesText = (pattern: string, value: string): boolean => text(pattern).test(value);
 
-/** Actions are matched without regard to case. */
+/** Actions are case-insensitive. */
 export const matchesAction = (pattern: string, action: string): boolean => caseless(pattern).test(action);
 
 /**
- * A `Resource` pattern. A wildcard within a segment of an ARN does not match a colon, but a `*` at the end of a segment
- * does.
- * https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_elements_resource.html
+ * Matches a `Resource` pattern. A wildcard inside an ARN segment does not match a colon, but a `*` at the end of a
+ * segment does. https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_elements_resource.html
  */
 export const matchesResource = (pattern: string, resource: string, conditions: Conditions): boolean => {
   const resolved = withVariables(pattern, conditions);
   return resolved !== undefined && arn(resolved).test(resource);
 };
 
-/** ARN operators of conditions: each of the six components is matched separately. */
+/** Implements the ARN condition operators, which match each of the six components separately. */
 export const matchesArn = (pattern: string, arn: string): boolean => {
   const patterns = components(pattern);
   const values = components(arn);
@@ -59,7 +58,10 @@ const components = (arn: string): string[] => {
   return parts.length <= 6 ? parts : [...parts.slice(0, 5), parts.slice(5).join(':')];
 };
 
-/** Fills in `${aws:…}`. Undefined if the request has no single value for a variable: such a pattern never matches. */
+/**
+ * Substitutes `${aws:…}` variables. Returns undefined if a variable does not have a single value in the request, in
+ * which case the pattern never matches.
+ */
 export const withVariables = (pattern: string, conditions: Conditions): string | undefined => {
   if (!pattern.includes('${')) return pattern;
   let known = true;
@@ -71,19 +73,19 @@ export const withVariables = (pattern: string, conditions: Conditions): string |
   return known ? resolved : undefined;
 };
 
-/** Condition keys are compared without regard to case. */
+/** Condition keys are case-insensitive. */
 export const requestValue = (conditions: Conditions, key: string): string | readonly string[] | undefined => {
   const wanted = key.toLowerCase();
   return Object.entries(conditions).find(([name]) => name.toLowerCase() === wanted)?.[1];
 };
 
-/** Patterns of `Action` or `Resource`, or of their `Not…` forms. */
+/** The patterns of `Action`, `Resource` or their `Not…` forms. */
 interface Patterns {
   readonly patterns: readonly string[];
   readonly negated: boolean;
 }
 
-/** One condition: operator, key and the values it is compared with. */
+/** A condition: its operator, its key and the values to compare with. */
 export interface Condition {
   readonly operator: string;
   readonly key: string;
@@ -102,9 +104,8 @@ export interface Statement {
 export type PolicyDocument = readonly Statement[];
 
 /**
- * Reads a policy document as CloudFormation carries it. Throws an error that names the place if the document breaks the
- * grammar.
- * https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_grammar.html
+ * Parses a policy document from a CloudFormation template. If it violates the grammar, throws an error that includes
+ * the location. https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_grammar.html
  */
 export const statementsOf = (document: unknown, place: string): PolicyDocument => {
   const statements = record(document, place).Statement;

@@ -5,7 +5,9 @@ import { type FunctionSpec, functionNameOf, type Invocation, regionOf } from './
 /** Asynchronous events: 1 MB; https://docs.aws.amazon.com/lambda/latest/dg/gettingstarted-limits.html */
 const EVENT_MAX = 1_048_576;
 
-/** The JSON text to run with. Throws if Lambda would refuse the request before any function starts. */
+/**
+ * Returns the JSON payload for an invocation. Throws if Lambda would reject the request before starting the function.
+ */
 export const acceptPayload = ({ payload, invocationType }: Pick<Invocation, 'payload' | 'invocationType'>): string => {
   const limit = invocationType === 'Event' ? EVENT_MAX : PAYLOAD_MAX;
   const size = Buffer.byteLength(payload);
@@ -26,7 +28,7 @@ export const acceptPayload = ({ payload, invocationType }: Pick<Invocation, 'pay
   }
 };
 
-/** The name of a function. Throws if its ARN names a Region other than the one that received the request. */
+/** Returns the function name. Throws if the ARN specifies a Region other than the one that received the request. */
 export const acceptName = (nameOrArn: string, region: string): string => {
   const named = regionOf(nameOrArn);
   if (named === undefined || named === region) return functionNameOf(nameOrArn);
@@ -47,7 +49,7 @@ export const functionNotFound = ({ region, account, name }: { region: string; ac
     },
   );
 
-/** The functions that are deployed, by Region and name. */
+/** The deployed functions, by Region and name. */
 export const createRegistry = () => {
   const functions = new Map<string, FunctionSpec>();
   const keyOf = (region: string, name: string): string => `${region} ${name}`;

@@ -1,13 +1,13 @@
 import { parseJson } from '../../functions/contract/parse-json.ts';
 
-/** Where a function that talks to Redis is told to connect. The history keeps this, and never the login. */
+/** A Redis connection that a function's payload specifies. The history stores this, but never the credentials. */
 export interface Connection {
   readonly cache: string;
   readonly host: string;
   readonly tls: boolean;
 }
 
-/** The connections that a payload of `TouchCache` or `FenceCache` asks for. None for any other payload. */
+/** Lists the connections in a `TouchCache` or `FenceCache` payload. Empty for any other payload. */
 export const connectionsIn = (payload: string): Connection[] => {
   if (!payload.includes('"host"')) return [];
   const { datastore, target, local, remote } = Object(parseJson(payload));
@@ -16,7 +16,10 @@ export const connectionsIn = (payload: string): Connection[] => {
     .map(({ host, tls }) => ({ cache: String(datastore), host, tls: tls === true }));
 };
 
-/** What `FenceCache` did to the pause of a cache, by its request and its answer. Real servers report no commands. */
+/**
+ * Infers how `FenceCache` changed a cache's pause from its request and response, because real servers do not report
+ * commands.
+ */
 export const pauseIn = (payload: string, answer: string): { readonly pause?: unknown } => {
   if (!payload.includes('"act"')) return {};
   const { datastore, act, until } = Object(parseJson(payload));

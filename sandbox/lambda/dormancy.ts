@@ -4,9 +4,9 @@ import type { FunctionSpec } from './ports.ts';
 
 /** In milliseconds. May be changed at run time. */
 export interface Idleness {
-  /** After this time without an invocation, Lambda deactivates a function in a VPC. */
+  /** Lambda deactivates a VPC function after this long without an invocation. */
   inactiveAfterMs: number;
-  /** From the invocation that wakes a function until the function runs again. */
+  /** Time from the invocation that reactivates a function until the function can run again. */
   wakingMs: number;
 }
 
@@ -16,16 +16,16 @@ export interface Idleness {
  */
 const usualIdleness: Readonly<Idleness> = { inactiveAfterMs: 14 * 24 * 3_600_000, wakingMs: 60_000 };
 
-/** The states `Inactive` and `Pending` of functions. A function counts as invoked when it is deployed. */
+/** Simulates the `Inactive` and `Pending` function states. Deploying a function counts as an invocation. */
 export const createDormancy = (clock: Clock) => {
   const idleness: Idleness = { ...usualIdleness };
-  /** When each function last ran, or when it will be awake. */
+  /** When each function last ran, or when it will be active again. */
   const activeAt = new WeakMap<FunctionSpec, number | 'inactive'>();
   return {
     idleness,
     deployed: (spec: FunctionSpec): void => void activeAt.set(spec, clock.now()),
     deactivate: (spec: FunctionSpec): void => void activeAt.set(spec, 'inactive'),
-    /** Notes an invocation. Throws if the function is inactive, which wakes it, or is still waking. */
+    /** Records an invocation. Throws if the function is inactive, which starts reactivating it, or is still pending. */
     admit: (spec: FunctionSpec): void => {
       const now = clock.now();
       const last = activeAt.get(spec) ?? now;

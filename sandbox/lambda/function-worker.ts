@@ -10,13 +10,13 @@ const MAIN = new URL('./worker/main.ts', import.meta.url);
 const PRELOAD = new URL('./worker/preload.ts', import.meta.url);
 
 /**
- * One execution environment: a thread with its own environment variables, heap and network. Unlike Lambda's
- * environment, it is not frozen between invocations: timers and sockets that an invocation left open continue.
+ * An execution environment: a thread with its own environment variables, heap and network. Unlike in Lambda, it is not
+ * frozen between invocations, so timers and sockets that an invocation left open keep running.
  */
 export class FunctionWorker implements ExecutionEnvironment {
   readonly spec: FunctionSpec;
   readonly logStream: string;
-  /** The first message of the thread: `ready`, or how its start failed. */
+  /** The thread's first message: either `ready` or its initialisation failure. */
   readonly started: Promise<Ending>;
   invocations = 0;
   ended = false;
@@ -35,7 +35,7 @@ export class FunctionWorker implements ExecutionEnvironment {
     const network = { origin, places, cells, front: frontOf(ports.endpoint()), port };
     const lead = ports.lead ?? new Float64Array(1);
     const workerStart: WorkerStart = { codeDirectory: spec.codeDirectory, handler: spec.handler, network, lead };
-    this.started = this.#ending();
+    this.started = this.#nextResult();
     this.#worker = new Worker(MAIN, {
       name: `${spec.name} ${spec.region}`,
       workerData: workerStart,
@@ -66,18 +66,18 @@ export class FunctionWorker implements ExecutionEnvironment {
   run(message: InvokeMessage): Promise<Ending> {
     if (this.ended) return Promise.resolve({ kind: 'exit', code: 1, killed: this.#killed });
     this.invocations += 1;
-    const ending = this.#ending();
+    const ending = this.#nextResult();
     this.#worker.postMessage(message);
     return ending;
   }
 
-  /** Ends the thread at once, whatever its code is doing. Resolves once the thread is gone. */
+  /** Terminates the thread immediately, even if it is busy. Resolves once the thread has exited. */
   async kill(): Promise<void> {
     this.#killed = true;
     await this.#worker.terminate();
   }
 
-  #ending(): Promise<Ending> {
+  #nextResult(): Promise<Ending> {
     return new Promise((resolve) => {
       this.#waiting = resolve;
     });
@@ -91,7 +91,10 @@ export class FunctionWorker implements ExecutionEnvironment {
 
 let cacheFolder = process.env.NODE_COMPILE_CACHE;
 
-/** Where threads share what they have compiled. Otherwise each would strip the types of the sandbox's files again. */
+/**
+ * Returns the compile cache folder that the threads share. Without it, each thread would strip the types from the
+ * sandbox's files again.
+ */
 const compileCache = (): string => {
   if (cacheFolder) return cacheFolder;
   const folder = mkdtempSync(join(tmpdir(), 'failover-compiled-'));
@@ -100,7 +103,7 @@ const compileCache = (): string => {
   return folder;
 };
 
-/** In MB: the function's own memory size, within limits that let eight workers fit on a laptop. */
+/** Returns the heap limit in MB: the function's memory size, clamped so that eight workers fit on a laptop. */
 const heapLimit = (memoryMb: number): number => Math.min(Math.max(memoryMb, 128), 512);
 
 const frontOf = (endpoint: string): { host: string; port: number } => {
@@ -109,9 +112,8 @@ const frontOf = (endpoint: string): { host: string; port: number } => {
 };
 
 /**
- * The whole environment of a function: its own variables, and those that Lambda sets and nobody can override
- * (https://docs.aws.amazon.com/lambda/latest/dg/configuration-envvars.html). The sandbox's own variables are not passed
- * on.
+ * Builds a function's environment: its own variables plus Lambda's reserved variables
+ * (https://docs.aws.amazon.com/lambda/latest/dg/configuration-envvars.html). The sandbox's variables are not inherited.
  */
 const environmentOf = (
   spec: FunctionSpec,

@@ -3,15 +3,15 @@ import type { Network } from '../network.ts';
 import type { LambdaPorts, Origin } from './ports.ts';
 import type { Question, Reply } from './worker/protocol.ts';
 
-/** Waits until a Region is no longer dark. */
+/** Waits for a Region to recover from a blackout. */
 export interface BlackoutWaiter {
-  /** Resolves at once unless the Region is dark. Otherwise it resolves when the Region is healed, or never. */
+  /** Resolves immediately if the Region is reachable. Otherwise, it resolves if and when the Region recovers. */
   readonly untilOver: (region: string) => Promise<void>;
-  /** Drops everyone who waits. Their promises never resolve. */
+  /** Drops all waiters. Their promises never resolve. */
   readonly stop: () => void;
 }
 
-/** Work that a blackout holds back continues when the blackout ends, as in the queues of a real Region. */
+/** Work that a blackout delays resumes when the blackout ends, as it would from the queues of a real Region. */
 export const createBlackoutWaiter = (network: Network): BlackoutWaiter => {
   const waiting = new Set<() => void>();
   const untilOver = (region: string): Promise<void> => {
@@ -37,10 +37,7 @@ export const createBlackoutWaiter = (network: Network): BlackoutWaiter => {
 
 const CACHE_DOMAIN = '.cache.amazonaws.com';
 
-/**
- * Answers the questions of one worker about the network. Pass `port` to the worker, and call `close` when the worker
- * has ended.
- */
+/** Handles one worker's network queries. Pass `port` to the worker, and call `close` when the worker has exited. */
 export const openNetworkPort = (
   ports: Pick<LambdaPorts, 'network' | 'resolve' | 'addressFor'>,
   origin: Origin,
@@ -67,12 +64,12 @@ const recordsFor = (
   const { rcode, answers } = resolve(name, type, origin);
   const records = answers.filter((answer) => type === 'ANY' || answer.type === type);
   if (records.length > 0) return { kind: 'records', records: records.map(({ data, ttl }) => ({ data, ttl })) };
-  // A real resolver would ask the Internet for names that are not ours. The sandbox finds nothing there.
+  // A real resolver would look up external names on the internet. In the sandbox, they do not resolve.
   const code = rcode === 'NOERROR' ? 'ENODATA' : 'ENOTFOUND';
   return { kind: 'error', code, message: `${name} has no ${type} record` };
 };
 
-/** A name is resolved first, as the system would do it. Its address must belong to a Redis endpoint of the world. */
+/** Resolves the name first, as the operating system would. The address must belong to a simulated Redis endpoint. */
 const addressFor = (
   ports: Pick<LambdaPorts, 'network' | 'resolve' | 'addressFor'>,
   origin: Origin,
@@ -83,14 +80,14 @@ const addressFor = (
   if (!isAddress && !found) return { kind: 'error', code: 'ENOTFOUND', message: `${host} does not resolve` };
   const ip = found ? String(found.data) : host;
   const there = regionOfAddress(ports.network.regions, ip);
-  if (there === undefined) return { kind: 'error', code: 'ECONNREFUSED', message: `${host} leads to ${ip}` };
+  if (there === undefined) return { kind: 'error', code: 'ECONNREFUSED', message: `${host} resolves to ${ip}` };
   if (!origin.inVpc || !ports.network.reaches(origin.region, there)) return { kind: 'silence' };
   const endpoint = found?.name.endsWith(CACHE_DOMAIN) ? found.name : ip;
   const address = ports.addressFor(origin.region, endpoint, port) ?? ports.addressFor(origin.region, ip, port);
-  // No server has this address. In a VPC, security groups drop such packets and do not refuse them.
+  // No server has this address. In a VPC, security groups drop these packets instead of refusing the connection.
   return address ? { kind: 'address', ...address } : { kind: 'silence' };
 };
 
-/** The n-th Region of the world has the loopback addresses 127.0.n.*, n from 1. */
+/** The nth Region has the loopback addresses 127.0.n.*, starting from n = 1. */
 const regionOfAddress = (regions: readonly string[], ip: string): string | undefined =>
   regions[Number(/^127\.0\.(\d+)\.\d+$/.exec(ip)?.[1] ?? 0) - 1];

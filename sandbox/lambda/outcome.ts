@@ -1,11 +1,11 @@
 import type { FunctionSpec, LambdaPorts } from './ports.ts';
 
-/** The result of an invocation, as the runtime knows it. */
+/** The runtime's view of an invocation result. */
 export interface Outcome {
   readonly payload: string;
   readonly functionError?: 'Unhandled';
   readonly heapMb?: number;
-  /** Whether the worker may serve another invocation. */
+  /** Whether the worker can be reused for another invocation. */
   readonly reusable: boolean;
   /** A line that Lambda itself adds to the log. */
   readonly note?: string;
@@ -13,7 +13,7 @@ export interface Outcome {
 
 const failure = (errorType: string, errorMessage: string): string => JSON.stringify({ errorType, errorMessage });
 
-/** The function missed its deadline. The error has Lambda's own words. */
+/** The outcome when the function times out, with Lambda's error message. */
 export const timedOut = (requestId: string, { now, timeoutMs }: { now: number; timeoutMs: number }): Outcome => {
   const words = `Task timed out after ${(timeoutMs / 1000).toFixed(2)} seconds`;
   return {
@@ -25,7 +25,8 @@ export const timedOut = (requestId: string, { now, timeoutMs }: { now: number; t
 };
 
 /**
- * The process ended during the invocation. The error has Lambda's own words. `killed`: from outside, or out of memory.
+ * The outcome when the process exits during the invocation, with Lambda's error message. `killed` means that it was
+ * killed externally or ran out of memory.
  */
 export const exited = (requestId: string, { code, killed }: { code: number; killed: boolean }): Outcome => {
   const status = killed ? 'signal: killed' : `exit status ${code}`;
@@ -46,7 +47,7 @@ export const exited = (requestId: string, { code, killed }: { code: number; kill
  */
 export const PAYLOAD_MAX = 6_291_456;
 
-/** The function returned a result. A result that is too large becomes a failure. */
+/** The outcome when the function returns. A result that is too large becomes a failure. */
 export const answered = ({ payload, heapMb }: { payload: string; heapMb: number }): Outcome => {
   if (Buffer.byteLength(payload) <= PAYLOAD_MAX) return { payload, heapMb, reusable: true };
   const words = `Response payload size exceeded maximum allowed payload size (${PAYLOAD_MAX} bytes).`;
@@ -60,7 +61,7 @@ export const answered = ({ payload, heapMb }: { payload: string; heapMb: number 
 
 const TAIL_BYTES = 4096;
 
-/** The log of one invocation: Lambda's own lines around the function's. */
+/** The log of one invocation: the function's output between Lambda's own lines. */
 interface InvocationLog {
   readonly line: (text: string) => void;
   readonly start: () => void;
@@ -76,7 +77,7 @@ interface Report {
   readonly note?: string;
 }
 
-/** Writes START, END and REPORT as https://docs.aws.amazon.com/lambda/latest/dg/nodejs-logging.html shows them. */
+/** Writes START, END and REPORT as shown in https://docs.aws.amazon.com/lambda/latest/dg/nodejs-logging.html. */
 export const openLog = (
   log: LambdaPorts['log'],
   { spec, logStream, requestId }: { spec: FunctionSpec; logStream: string; requestId: string },
@@ -109,7 +110,10 @@ export const openLog = (
   };
 };
 
-/** Lambda's own metrics about a function: https://docs.aws.amazon.com/lambda/latest/dg/monitoring-metrics-types.html */
+/**
+ * Builds the metrics that Lambda publishes for a function:
+ * https://docs.aws.amazon.com/lambda/latest/dg/monitoring-metrics-types.html
+ */
 export const ownMetrics = (name: string, counts: Readonly<Record<string, number>>) => ({
   Namespace: 'AWS/Lambda',
   MetricData: Object.entries(counts).map(([MetricName, Value]) => ({

@@ -1,6 +1,6 @@
 import type { FunctionSpec } from './ports.ts';
 
-/** What the pool must know about a worker. */
+/** The worker members that the pool needs. */
 interface PoolWorker {
   readonly spec: FunctionSpec;
   readonly ended: boolean;
@@ -9,15 +9,15 @@ interface PoolWorker {
 
 export interface Pool<W extends PoolWorker> {
   /**
-   * An idle worker of this function, or a new one. If all workers are busy, calls wait, and the first is served first.
-   * A `nested` call does not wait, because its caller holds a worker until the call ends.
+   * Returns an idle worker for this function, or a new one. If all workers are busy, calls wait in FIFO order. A
+   * `nested` call does not wait, because its caller occupies a worker until the call ends.
    */
   readonly acquire: (spec: FunctionSpec, options: { readonly nested: boolean }) => Promise<W>;
-  /** Gives a worker back. A worker that has ended, or is not `reusable`, leaves the pool. */
+  /** Returns a worker to the pool. A worker that has exited or is not `reusable` is removed. */
   readonly release: (worker: W, options: { readonly reusable: boolean }) => void;
-  /** Ends the workers that match, busy ones too. Returns their number. */
+  /** Kills the matching workers, including busy ones, and returns their count. */
   readonly kill: (matches: (worker: W) => boolean) => number;
-  /** Ends the idle workers of a function that was replaced. Busy workers finish their invocation. */
+  /** Stops the idle workers of a replaced function. Busy workers finish their invocation. */
   readonly retire: (spec: FunctionSpec) => void;
   readonly stop: () => Promise<void>;
 }
@@ -29,8 +29,8 @@ interface Waiter<W> {
 }
 
 /**
- * Keeps at most `max` workers, busy and idle together, not counting nested ones. To make room, the least recently used
- * idle worker ends.
+ * Keeps at most `max` busy and idle workers, not counting nested ones. Evicts the least recently used idle worker to
+ * make room.
  */
 export const createPool = <W extends PoolWorker>(start: (spec: FunctionSpec) => W, max: number): Pool<W> => {
   const workers = new Set<W>();

@@ -6,7 +6,7 @@ import type { History } from '../history.ts';
 import type { Network } from '../network.ts';
 import type { InvokeMessage, WorkerMessage } from './worker/protocol.ts';
 
-/** Where a function's packets start: its Region, inside or outside the datastore's VPC. */
+/** The origin of a function's traffic: its Region, and whether it is in the datastore's VPC. */
 export interface Origin {
   readonly region: string;
   readonly inVpc: boolean;
@@ -17,48 +17,45 @@ interface Address {
   readonly port: number;
 }
 
-/** The credentials a function finds in its environment. */
+/** The credentials in a function's environment. */
 export interface RoleCredentials {
   readonly accessKeyId: string;
   readonly secretAccessKey: string;
   readonly sessionToken: string;
 }
 
-/** What the Lambda runtime needs from the rest of the sandbox. */
+/** The Lambda runtime's dependencies on the rest of the sandbox. */
 export interface LambdaPorts {
   readonly clock: Clock;
-  /**
-   * How far `clock` runs ahead of the machine's, in shared memory. The functions' `Date` follows it. Default: not at
-   * all.
-   */
+  /** The offset of `clock` from system time, in shared memory. The functions' `Date` uses it. Default: 0. */
   readonly lead?: Float64Array;
   readonly history: History;
   readonly network: Network;
   readonly account: string;
-  /** URL of the sandbox's HTTP front. Read when a worker starts. */
+  /** The URL of the sandbox's HTTP front end. Read when a worker starts. */
   readonly endpoint: () => string;
-  /** Resolves a name with the world's DNS, and follows CNAMEs. */
+  /** Resolves a name with the simulated DNS, following CNAMEs. */
   readonly resolve: (name: string, type: string, origin: Origin) => Resolution;
-  /** The real address of a Redis endpoint for a client in `from`. Undefined if the world has no such endpoint. */
+  /** Returns the real address of a Redis endpoint for a client in `from`. Undefined if the endpoint does not exist. */
   readonly addressFor: (from: Place, host: string, port: number) => Address | undefined;
   readonly credentialsFor: (roleArn: string, functionName: string) => RoleCredentials;
   readonly log: (region: string, group: string, stream: string, line: string) => void;
   /**
-   * Receives Lambda's own metrics, by the function's name: `Invocations` and `Errors` of each invocation, and
-   * `AsyncEventsDropped` of each event that is given up.
+   * Receives Lambda's metrics by function name: `Invocations` and `Errors` for each invocation, and
+   * `AsyncEventsDropped` for each dropped event.
    */
   readonly publish?: (region: string, metrics: { Namespace: string; MetricData: readonly MetricDatum[] }) => void;
   /** Creates an execution environment. Default: a worker thread. */
   readonly environment?: (spec: FunctionSpec, logStream: string) => ExecutionEnvironment;
-  /** Request ids and log stream names. Default: random. */
+  /** Generates request ids and log stream names. Default: random. */
   readonly uuid?: () => string;
-  /** The most workers kept at once. Nested synchronous invocations may exceed it while they run. Default 8. */
+  /** The maximum number of workers. Nested synchronous invocations can exceed it while they run. Default: 8. */
   readonly maxWorkers?: number;
-  /** Pauses between the attempts of an asynchronous invocation. Default: Lambda's own, one minute and then two. */
+  /** The delays between the attempts of an asynchronous invocation. Default: one minute and then two, as in Lambda. */
   readonly retryDelaysMs?: readonly number[];
 }
 
-/** What the sandbox must know about an `AWS::Lambda::Function` to run it. */
+/** The properties of an `AWS::Lambda::Function` that the sandbox needs to run it. */
 export interface FunctionSpec {
   readonly name: string;
   readonly arn: string;
@@ -72,7 +69,10 @@ export interface FunctionSpec {
   readonly timeoutMs: number;
   readonly memoryMb: number;
   readonly logGroup: string;
-  /** Whether the function has a `VpcConfig`. Then it reaches the caches and, without NAT, no AWS API. */
+  /**
+   * Whether the function has a `VpcConfig`. If so, it can reach the caches, but not the AWS APIs, because there is no
+   * NAT.
+   */
   readonly inVpc: boolean;
   readonly asyncConfig?: AsyncConfig;
 }
@@ -83,37 +83,35 @@ export interface AsyncConfig {
   readonly maximumEventAgeSeconds?: number;
 }
 
-/**
- * The name of a function that is given by name, partial ARN or ARN, with or without a qualifier, as in the Lambda API.
- */
+/** Extracts the function name from a name, partial ARN or ARN, with or without a qualifier, as the Lambda API does. */
 export const functionNameOf = (nameOrArn: string): string => {
   const parts = nameOrArn.split(':');
   const marker = parts.indexOf('function');
   return (marker < 0 ? parts[0] : parts[marker + 1]) ?? '';
 };
 
-/** The Region an ARN names; undefined for a bare name. */
+/** Extracts the Region from an ARN. Undefined for a bare name. */
 export const regionOf = (nameOrArn: string): string | undefined =>
   nameOrArn.startsWith('arn:') ? nameOrArn.split(':')[3] : undefined;
 
-/** One call of Invoke. */
+/** An Invoke request. */
 export interface Invocation {
   /** Name, partial ARN or ARN. */
   readonly functionName: string;
-  /** The Region that receives the request. An ARN must name the same Region. */
+  /** The Region that receives the request. An ARN must specify the same Region. */
   readonly region: string;
-  /** JSON text; empty is `{}`. */
+  /** JSON text. An empty string is treated as `{}`. */
   readonly payload: string;
   readonly invocationType: 'RequestResponse' | 'Event';
   readonly from: Place;
   /**
-   * The caller's role, if the caller is a role. A deployed function that waits for another one must never queue behind
+   * The caller's role, if any. A deployed function that is waiting for another function must never be queued behind
    * itself.
    */
   readonly callerRoleArn?: string;
 }
 
-/** The answer of Invoke. If the function failed, the status is 200 and `functionError` is set. */
+/** An Invoke response. If the function failed, the status is 200 and `functionError` is set. */
 export interface InvocationResult {
   readonly requestId: string;
   readonly statusCode: 200 | 202;
@@ -124,16 +122,14 @@ export interface InvocationResult {
   readonly logTail: string;
 }
 
-/** How a start or an invocation ended in an execution environment. */
+/** The result of an initialisation or an invocation in an execution environment. */
 export type Ending = Exclude<WorkerMessage, { kind: 'log' }> | { kind: 'exit'; code: number; killed: boolean };
 
-/**
- * Where a function runs, one invocation at a time: a worker thread or, in a simulation, the simulation's own process.
- */
+/** Runs a function, one invocation at a time: either a worker thread or, in a simulation, the simulation's process. */
 export interface ExecutionEnvironment {
   readonly spec: FunctionSpec;
   readonly logStream: string;
-  /** The first message of the environment: `ready`, or how its start failed. */
+  /** The environment's first message: either `ready` or its initialisation failure. */
   readonly started: Promise<Ending>;
   readonly invocations: number;
   readonly ended: boolean;
@@ -141,6 +137,6 @@ export interface ExecutionEnvironment {
   onLine: (line: string) => void;
   /** Runs one invocation. Always resolves; the caller enforces the deadline. */
   readonly run: (message: InvokeMessage) => Promise<Ending>;
-  /** Ends the environment at once, whatever its code is doing. It makes no call afterwards. */
+  /** Kills the environment immediately, even if it is busy. It does not make any calls afterwards. */
   readonly kill: () => Promise<void>;
 }

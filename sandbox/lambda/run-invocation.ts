@@ -13,8 +13,8 @@ const RETRY_DELAYS_MS = [60_000, 120_000];
 type Condition = 'RetriesExhausted' | 'EventAgeExceeded';
 
 /**
- * Runs an asynchronous event to its end. After a failure the function runs again, as often as its configuration allows.
- * Then the event is given up and counted as dropped. Every attempt has the same request id.
+ * Processes an asynchronous event. After a failure, the function is retried as often as its configuration allows, and
+ * the event is then counted as dropped. Every attempt has the same request id.
  */
 export const runEvent = async (
   parts: InvocationParts & { ports: Pick<LambdaPorts, 'retryDelaysMs'> },
@@ -56,7 +56,7 @@ export interface InvocationParts {
   readonly ports: Pick<LambdaPorts, 'clock' | 'history' | 'log' | 'publish'>;
   readonly pool: Pool<ExecutionEnvironment>;
   readonly blackouts: BlackoutWaiter;
-  /** Attempts whose invocation has begun, cold start included, and has not ended. */
+  /** The attempts that are in progress, including their cold start. */
   readonly working: Set<Attempt>;
 }
 
@@ -66,13 +66,13 @@ export interface Attempt {
   readonly payload: string;
   readonly functionArn: string;
   readonly nested: boolean;
-  /** Whether this version of the function is still deployed. Only then does its worker stay warm. */
+  /** Whether this version of the function is still deployed. Its worker only stays warm if it is. */
   readonly current: () => boolean;
 }
 
 /**
- * Runs a function once. Resolves whatever the function does. In a dark Region, it starts only after the Region is
- * healed.
+ * Runs a function once. Resolves regardless of what the function does. In an unreachable Region, it only starts after
+ * the Region recovers.
  */
 export const runInvocation = async (parts: InvocationParts, attempt: Attempt): Promise<InvocationResult> => {
   await parts.blackouts.untilOver(attempt.spec.region);
@@ -118,7 +118,7 @@ const work = async (parts: InvocationParts, attempt: Attempt): Promise<Invocatio
     payload,
     executedVersion: '$LATEST',
     ...(functionError && { functionError }),
-    // Computed only on request, because few callers need it.
+    // Computed lazily, because few callers need it.
     get logTail() {
       return log.tail();
     },
@@ -137,7 +137,8 @@ const finish = async (
   if (started && started.kind !== 'ready') return outcomeOf(started, requestId);
   const remainingMs = spec.timeoutMs;
   const run = worker.run({ requestId, payload, remainingMs, functionArn, traceId: traceIdOf(requestId) });
-  // A function's result cannot leave a dark Region. It arrives after the blackout, unless the deadline passes first.
+  // A function's result cannot leave an unreachable Region. It arrives after the blackout, unless the deadline passes
+  // first.
   const heard = run.then(async (ending) => {
     await blackouts.untilOver(spec.region);
     return ending;

@@ -7,19 +7,19 @@ import { setEnvironmentData } from 'node:worker_threads';
 import { authorityKey } from '../lambda/worker/protocol.ts';
 import { RedisServerUnusable } from './server.ts';
 
-/** A certificate with its key and its authority, as PEM text. */
+/** A certificate with its key and CA, as PEM text. */
 export interface Certificate {
   readonly key: string;
   readonly cert: string;
   readonly ca: string;
-  /** The authority again, for programs such as redis-cli. */
+  /** The CA as a file, for programs such as redis-cli. */
   readonly caFile: string;
 }
 
-/** One authority for this process, in place of Amazon's. The threads of the functions trust it. */
+/** A single CA for this process, standing in for Amazon's. The function threads trust it. */
 let authority: { readonly key: string; readonly cert: string } | undefined;
 
-/** All servers share one key, because an RSA key is slow to generate. */
+/** All servers share one key, because RSA keys are slow to generate. */
 let serverKey: string | undefined;
 
 const settings = (hosts: readonly string[]): string => `[req]
@@ -36,8 +36,8 @@ subjectAltName = ${hosts.map((host) => `${isIP(host) ? 'IP' : 'DNS'}:${host}`).j
 `;
 
 /**
- * Issues a certificate for these host names and addresses, and leaves it in `folder` as cert.pem, key.pem and ca.pem. Node cannot write
- * certificates, so this needs the program openssl. Throws `RedisServerUnusable` without it.
+ * Issues a certificate for these host names and addresses, and writes it to `folder` as cert.pem, key.pem and ca.pem.
+ * Node cannot create certificates, so this requires openssl. Throws `RedisServerUnusable` if openssl is missing.
  */
 export const issueCertificate = (hosts: readonly string[], folder: string): Certificate => {
   const read = (name: string): string => readFileSync(path.join(folder, name), 'utf8');
@@ -68,7 +68,7 @@ const openssl = (args: string, cwd: string): void => {
     execFileSync('openssl', args.split(' '), { cwd, stdio: 'pipe' });
   } catch (cause) {
     if (Object(cause).code !== 'ENOENT') throw cause;
-    throw new RedisServerUnusable('a cache with TLS needs a certificate, and openssl is not on the PATH: install it', {
+    throw new RedisServerUnusable('a cache with TLS needs a certificate, but openssl is not on the PATH: install it', {
       cause,
     });
   }

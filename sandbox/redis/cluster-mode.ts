@@ -1,11 +1,12 @@
 /*
- * A Global Datastore in cluster mode, on servers that cannot replicate between two clusters.
+ * Simulates a Global Datastore in cluster mode, using servers that cannot replicate between clusters.
  *
- * Each Region is a real cluster of its own. A shard has a leader, which holds the Region's data, and a stand-in.
- * - In the primary, the leader owns the slots, and the stand-in is its replica.
- * - In a secondary, the stand-in owns the slots, so the leader is its replica. But nobody reaches the stand-in: its
- *   address leads the leader to the primary's leader (cluster-routes.ts).
- * So a promotion is a takeover by each leader, and a demotion is a takeover by each stand-in.
+ * Each Region is a separate real cluster. Each shard has a leader, which holds the Region's data, and a stand-in.
+ * - In the primary, the leader owns the slots and the stand-in is its replica.
+ * - In a secondary, the stand-in owns the slots and the leader is its replica. However, the stand-in is never reached:
+ *   its address routes the leader to the primary's leader (cluster-routes.ts).
+ *
+ * A promotion is therefore a takeover by each leader, and a demotion is a takeover by each stand-in.
  */
 import { freePort } from '../world/datastores.ts';
 import { nodeIdOf, seatOf } from './cluster-node.ts';
@@ -26,13 +27,14 @@ export const clusterMode = (parts: Parts): Replication => ({
   start: (beginning) => start(parts, beginning),
   promote: async ({ region }) => {
     for (const { leader } of shardsIn(parts.endpoints, region)) await takeOver(parts, leader);
-    // Not earlier: a leader that is still a replica would copy the old data of its stand-in.
+    // This must come after the takeover, because a leader that is still a replica would sync stale data from its
+    // stand-in.
     parts.routes.lead(region, undefined);
   },
   demote: async ({ region }, primary) => {
     parts.routes.lead(region, primary.region);
     for (const standIn of shardsIn(parts.endpoints, region).map(standInOf)) {
-      // Its clients would write where nobody reads. They connect again, and reach the leader.
+      // The stand-in's clients would write data that is never read. When they reconnect, they reach the leader.
       for (const type of ['normal', 'pubsub'])
         await parts.fleet.node(standIn.node).control.call('CLIENT', 'KILL', 'TYPE', type);
       await takeOver(parts, standIn);
@@ -41,7 +43,7 @@ export const clusterMode = (parts: Parts): Replication => ({
 });
 
 const standInOf = ({ leader, replicas: [standIn] }: Shard): RedisEndpoint => {
-  if (!standIn) throw new RangeError(`${leader.node} has no replica, so it cannot copy another Region`);
+  if (!standIn) throw new RangeError(`${leader.node} has no replica, so it cannot replicate from another Region`);
   return standIn;
 };
 
@@ -67,12 +69,12 @@ const start = async (parts: Parts, { primary, content = {}, data }: Beginning): 
   const leaders = shardsIn(endpoints, primary.region).map(({ leader }) => fleet.node(leader.node));
   for (const leader of leaders) await storeOwn(leader, content);
   const copies = regionsOf(endpoints).length - 1;
-  // Otherwise a Region could be lost before a secondary has the keys of users.
+  // Without this wait, a Region could be lost before a secondary has the seed keys.
   for (const [index, { replicas }] of shardsIn(endpoints, primary.region).entries())
     await leaders[index]?.control.wait(replicas.length + copies, 20_000);
 };
 
-/** Stores those keys whose slots the node owns. */
+/** Stores the keys whose slots the node owns. */
 const storeOwn = async ({ control }: RedisNode, content: Readonly<Record<string, string>>): Promise<void> => {
   for (const [key, value] of Object.entries(content))
     await control.set(key, value).catch((error: unknown) => {
@@ -81,8 +83,9 @@ const storeOwn = async ({ control }: RedisNode, content: Readonly<Record<string,
 };
 
 /**
- * Makes a node the owner of its shard's slots, and waits until every running node of its Region agrees. Without the wait,
- * the takeover of the next shard may choose the same epoch, and then one of them is undone although it answered OK.
+ * Makes a node the owner of its shard's slots, and waits until every running node in its Region agrees. Without the
+ * wait, the next shard's takeover could choose the same epoch, and one of the two would be reverted despite returning
+ * OK.
  */
 const takeOver = async ({ endpoints, fleet }: Parts, owner: RedisEndpoint): Promise<void> => {
   const node = fleet.node(owner.node);
@@ -95,7 +98,7 @@ const takeOver = async ({ endpoints, fleet }: Parts, owner: RedisEndpoint): Prom
   }, `the nodes in ${owner.region} did not agree that ${owner.node} owns its slots`);
 };
 
-/** The newest epoch that a node knows. Undefined unless the node knows that `id` owns slots. */
+/** Returns a node's current epoch, or undefined unless the node reports that `id` owns slots. */
 const epochWithOwner = async ({ control }: RedisNode, id: string): Promise<string | undefined> => {
   const [slots, info] = await Promise.all([control.cluster('SLOTS'), control.cluster('INFO')]);
   return slots.some(([, , owner]) => owner?.[2] === id) ? /cluster_current_epoch:(\d+)/.exec(info)?.[1] : undefined;

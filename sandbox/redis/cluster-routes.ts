@@ -5,21 +5,24 @@ import { type RedisEndpoint, shardsIn } from './endpoints.ts';
 import type { Fleet } from './fleet.ts';
 import type { Detours } from './relays.ts';
 
-/** The address from which the servers of a Region connect: that of its configuration endpoint. No client has it. */
+/**
+ * Returns the source address of a Region's servers, which is the address of its configuration endpoint. Clients never
+ * use it as their source.
+ */
 export const sourceIn = (endpoints: readonly RedisEndpoint[], region: string): string =>
   endpoints.find((endpoint) => endpoint.region === region)?.loopback ?? '';
 
 /**
- * Where the address of a node leads in cluster mode. It leads to that node, except the address of a secondary's stand-in:
- * that leads servers to the primary's leader, and clients to the secondary's own leader.
+ * Routes node addresses in cluster mode. Each address routes to its own node, except for a secondary's stand-in: its
+ * address routes servers to the primary's leader, and clients to the secondary's leader.
  */
 export class ClusterRoutes implements Detours {
   readonly #endpoints: readonly RedisEndpoint[];
   readonly #fleet: Fleet;
   readonly #network: Network;
-  /** The Region that each secondary copies. */
+  /** The Region that each secondary replicates from. */
   readonly #primaries = new Map<string, string>();
-  /** The connections by which leaders copy another Region, each with the leader's Region. */
+  /** The leaders' cross-Region replication connections, each mapped to the leader's Region. */
   readonly #links = new Map<Socket, string>();
 
   constructor({ endpoints, fleet, network }: { endpoints: readonly RedisEndpoint[]; fleet: Fleet; network: Network }) {
@@ -28,7 +31,10 @@ export class ClusterRoutes implements Detours {
     this.#network = network;
   }
 
-  /** The leaders of `region` copy those of `primary` from now on. Without `primary`, they copy no other Region. */
+  /**
+   * Makes the leaders in `region` replicate from the leaders in `primary`. Without `primary`, stops their cross-Region
+   * replication.
+   */
   lead(region: string, primary: string | undefined): void {
     if (this.#primaries.get(region) === primary) return;
     if (primary === undefined) this.#primaries.delete(region);
@@ -55,7 +61,7 @@ export class ClusterRoutes implements Detours {
     };
   };
 
-  /** If the endpoint is that of a secondary's stand-in: the leader of the same shard in `region`. */
+  /** If the endpoint belongs to a secondary's stand-in, returns the leader of the same shard in `region`. */
   #leaderBehind(endpoint: RedisEndpoint, region: string): RedisEndpoint | undefined {
     if (!this.#primaries.has(endpoint.region)) return undefined;
     const index = shardsIn(this.#endpoints, endpoint.region).findIndex(({ replicas }) => replicas[0] === endpoint);

@@ -1,23 +1,23 @@
 import type { ClusterRef } from '../aws/services/elasticache/model.ts';
 import { endpointNames, type NamedCluster } from '../aws/services/elasticache/names.ts';
 
-/** One name or address by which clients reach one node. */
+/** A name and address at which clients reach a node. */
 export interface RedisEndpoint {
   readonly region: string;
   readonly host: string;
-  /** The address for clients outside every Region: the n-th Region has 127.0.n.x. */
+  /** The address for clients outside the Regions. The nth Region uses 127.0.n.x. */
   readonly loopback: string;
   readonly node: string;
-  /** The node's shard, such as `0001`. Only a node's own endpoint has one. */
+  /** The node's shard, such as `0001`. Only set for node endpoints. */
   readonly shard?: string;
 }
 
 export type RedisCluster = ClusterRef & NamedCluster;
 
 /**
- * The primary endpoint has .1, the reader .2, and the nodes begin at .11. In cluster mode, the configuration endpoint has
- * .1. They share one port, so each needs an address of its own. A second cluster of the Region at the same port begins 50
- * higher, and so on.
+ * Assigns loopback addresses: .1 for the primary endpoint (or the configuration endpoint in cluster mode), .2 for the
+ * reader, and .11 upwards for the nodes. They share a port, so each needs its own address. Each additional cluster on
+ * the same port in a Region is offset by 50.
  */
 export const endpointsOf = (cluster: RedisCluster, regionNumber: number, clustersAtPort = 0): RedisEndpoint[] => {
   const { region } = cluster;
@@ -33,12 +33,12 @@ export const endpointsOf = (cluster: RedisCluster, regionNumber: number, cluster
 
 /** The nodes of one shard in one Region. */
 export interface Shard {
-  /** Takes the writes, or copies those of another Region. */
+  /** The node that accepts writes or replicates from another Region. */
   readonly leader: RedisEndpoint;
   readonly replicas: readonly RedisEndpoint[];
 }
 
-/** The shards of a Region's cluster, in the order of their slots. Throws if the Region has no cluster. */
+/** Lists the shards of a Region's cluster in slot order. Throws if the Region has no cluster. */
 export const shardsIn = (endpoints: readonly RedisEndpoint[], region: string): readonly [Shard, ...Shard[]] => {
   const nodes = endpoints.filter((endpoint) => endpoint.region === region && endpoint.shard !== undefined);
   const [first, ...others] = [...Map.groupBy(nodes, ({ shard }) => shard).values()].flatMap(([leader, ...replicas]) =>

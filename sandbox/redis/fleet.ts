@@ -5,29 +5,29 @@ import path from 'node:path';
 import { RedisNode } from './redis-node.ts';
 import { isVersion7OrLater, type Login, startWatchdog } from './server.ts';
 
-/** All server processes of a sandbox, and the folder they live in. */
+/** All of a sandbox's server processes, and their working folder. */
 export interface Fleet {
   /** Removed when the servers stop. */
   readonly folder: string;
   readonly nodes: ReadonlyMap<string, RedisNode>;
   readonly node: (id: string) => RedisNode;
   readonly pids: () => number[];
-  /** Ends every process, waits for it, and removes the folder. */
+  /** Kills every process, waits for it to exit, and removes the folder. */
   readonly stop: () => Promise<void>;
 }
 
-/** What ends each fleet that has not been stopped. One listener serves all, because Node warns of more than ten. */
+/** The exit handlers of all running fleets. They share one listener, because Node warns about more than ten. */
 const endings = new Set<() => void>();
 process.once('exit', () => {
   for (const end of endings) end();
 });
 
-/** Prepares one node per id, but starts none. No server outlives this process, however the process ends. */
+/** Prepares one node per id without starting any. No server outlives this process, regardless of how it exits. */
 export const createFleet = (
   server: string,
   { ids, ...access }: { ids: readonly string[]; login: Login | undefined; isServerless?: boolean },
 ): Fleet => {
-  // The path must be short: a Unix socket's path may have about 100 characters.
+  // The path must be short, because Unix socket paths are limited to about 100 characters.
   const folder = mkdtempSync(path.join(tmpdir(), 'gdf-'));
   const watchdog = startWatchdog(folder);
   const nodes = new Map<string, RedisNode>();
@@ -47,7 +47,7 @@ export const createFleet = (
     pids,
     node: (id) => {
       const node = nodes.get(id);
-      if (!node) throw new RangeError(`no node called ${id}; there are ${[...nodes.keys()].join(', ')}`);
+      if (!node) throw new RangeError(`unknown node ${id}; expected one of ${[...nodes.keys()].join(', ')}`);
       return node;
     },
     stop: async () => {

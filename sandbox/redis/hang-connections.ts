@@ -4,12 +4,12 @@ import { Worker } from 'node:worker_threads';
 import type { Address } from '../relay.ts';
 import type { SilentListener } from './silent-listener.ts';
 
-/** How many connections the kernel completes by itself before it drops further ones. */
+/** The number of connections that the kernel completes on its own before it drops further attempts. */
 const queued = 2;
 
 /**
- * Makes attempts to connect to these addresses hang: they are neither accepted nor refused. Nothing else may listen
- * there. The returned function ends this. Attempts that still wait then reach the next listener.
+ * Makes connection attempts to these addresses hang, without being accepted or refused. Nothing else may be listening
+ * on them. The returned function undoes this, and pending attempts then reach the next listener.
  */
 export const hangConnections = async (addresses: readonly Address[]): Promise<() => Promise<void>> => {
   const flag = new Int32Array(new SharedArrayBuffer(4));

@@ -2,8 +2,9 @@ import type { Socket } from 'node:net';
 import type { NamedCluster } from '../aws/services/elasticache/names.ts';
 
 /**
- * Whether a password is an IAM token for this cluster. A token names the cluster, and says whether that is a serverless
- * cache. The sandbox does not check its signature. https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/auth-iam.html
+ * Whether a password is an IAM token for this cluster. A token identifies the cluster and whether it is a serverless
+ * cache. The sandbox does not verify the signature.
+ * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/auth-iam.html
  */
 export const isTokenFor = ({ id, kind }: NamedCluster, password: string): boolean => {
   const [name, query] = password.split('/?');
@@ -13,8 +14,8 @@ export const isTokenFor = ({ id, kind }: NamedCluster, password: string): boolea
 };
 
 /**
- * A real server takes any token from an IAM user. So if a client's first packet has a token for something else, the server
- * gets the name of no user with it, and refuses the login.
+ * A real server accepts any token from an IAM user. If a client's first packet contains a token for a different
+ * resource, this replaces the user name with an invalid one so that the server rejects it.
  */
 export const checkingTokens =
   (cluster: NamedCluster, admit: (client: Socket) => void) =>
@@ -29,5 +30,8 @@ export const checkingTokens =
     });
   };
 
-/** In `AUTH user token`, or `HELLO 3 AUTH user token`. Each word follows a line with its length. */
+/**
+ * Matches the user in `AUTH user token` or `HELLO 3 AUTH user token`. Each argument is preceded by a line with its
+ * length.
+ */
 const userBeforeToken = /(?<=AUTH\r\n\$\d+\r\n).+(?=\r\n\$\d+\r\n(.+Action=connect.*)\r\n)/i;

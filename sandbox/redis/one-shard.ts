@@ -11,10 +11,10 @@ interface Parts {
   readonly relays: Relays;
 }
 
-/** Without cluster mode: the leader of each secondary is an ordinary replica of the primary's leader. */
+/** With cluster mode disabled, each secondary's leader is an ordinary replica of the primary's leader. */
 export const oneShard = ({ endpoints, fleet, relays }: Parts): Replication => {
   const leaderIn = (region: string): string => shardsIn(endpoints, region)[0].leader.node;
-  /** A relay listens there, so that a cut link stops the data. */
+  /** This is a relay's address, so that a network partition stops replication. */
   const sourceFor = (region: string, copied: string): Address => relays.nodeFrom(region, leaderIn(copied));
   const startIn = async (region: string, { primary, content, data }: Beginning): Promise<void> => {
     const leader = fleet.node(leaderIn(region));

@@ -1,12 +1,14 @@
 import { type Content, contentOf } from '../aws/services/s3.ts';
 
-/** An RDB file is a header of nine bytes, records, an end mark and a checksum. Servers do not test a checksum of zero. */
+/**
+ * An RDB file consists of a nine-byte header, records, an end marker and a checksum. Servers skip a checksum of zero.
+ */
 const headerBytes = 9;
 const end: Uint8Array = Uint8Array.of(0xff, 0, 0, 0, 0, 0, 0, 0, 0);
 
 const headerOf = (content: Content): Uint8Array => content.bytes().subarray(0, headerBytes);
 
-/** At most one file, with the keys of all the files. A server loads only one. */
+/** Merges the files into at most one, because a server can only load a single file. */
 export const joined = (contents: readonly Content[]): readonly Content[] => {
   const [first, second] = contents;
   if (!first || !second) return contents;
@@ -14,7 +16,10 @@ export const joined = (contents: readonly Content[]): readonly Content[] => {
   return [contentOf(Buffer.concat([headerOf(first), ...records, end]))];
 };
 
-/** Several files in the place of one. The last has all keys, because only a parser could tell where a record ends. */
+/**
+ * Splits one file into several. The last file contains all the keys, because finding record boundaries would require a
+ * parser.
+ */
 export const split = (content: Content, parts: number): readonly Content[] => [
   ...Array.from({ length: parts - 1 }, () => contentOf(Buffer.concat([headerOf(content), end]))),
   content,

@@ -18,23 +18,23 @@ interface RedisNodeOptions {
   readonly password: string;
   readonly login: Login | undefined;
   readonly isServerless?: boolean | undefined;
-  /** Whether a primary puts a timestamp into its replication stream every second. */
+  /** Whether a primary writes a timestamp to its replication stream every second. */
   readonly timestamps: boolean;
-  /** Called after each start and end of the process. */
+  /** Called whenever the process starts or exits. */
   readonly onProcess: () => void;
 }
 
-/** One server process, and its place in the replication, which outlives the process. */
+/** A server process and its replication role, which outlives the process. */
 export class RedisNode {
   readonly id: string;
   readonly socket: string;
-  /** Sends commands as ElastiCache's own control plane. They wait while the process is gone or frozen. */
+  /** The connection for the simulated ElastiCache control plane. Commands wait while the process is down or frozen. */
   readonly control: Redis;
   readonly #options: RedisNodeOptions;
   #process: ChildProcess | undefined;
-  #follows: Address | undefined;
+  #replicaOf: Address | undefined;
   #cluster: readonly string[] | undefined;
-  #lastWords = '';
+  #recentOutput = '';
 
   constructor(options: RedisNodeOptions) {
     this.id = options.id;
@@ -47,7 +47,7 @@ export class RedisNode {
       lazyConnect: true,
       maxRetriesPerRequest: null,
       retryStrategy: () => 25,
-      // Closing a connection to a server that is gone needs no long wait.
+      // There is no need to wait long when closing a connection to a stopped server.
       disconnectTimeout: 50,
     });
     this.control.on('error', () => {});
@@ -57,18 +57,21 @@ export class RedisNode {
     return this.#process?.pid;
   }
 
-  /** Makes this a node in cluster mode. Call it before the first start. */
+  /** Configures the node for cluster mode. Call this before the first start. */
   take({ directives, nodesFile }: Seat): void {
-    // Not in the node's own folder, which every start empties.
+    // Stored outside the node's folder, which is emptied on every start.
     const file = path.join(this.#options.folder, `${this.id}.nodes`);
     writeFileSync(file, nodesFile);
     this.#cluster = [...directives, `cluster-config-file "${file}"`];
   }
 
-  /** Starts the process in the place that it had, empty or with saved data. Resolves once the process serves clients. */
-  async start(follows: Address | undefined = this.#follows, data?: Content): Promise<void> {
+  /**
+   * Starts the process in its previous replication role, either empty or with saved data. Resolves once it is serving
+   * clients.
+   */
+  async start(follows: Address | undefined = this.#replicaOf, data?: Content): Promise<void> {
     if (this.#process) throw new RangeError(`${this.id} is running`);
-    this.#follows = follows;
+    this.#replicaOf = follows;
     const { server } = this.#options;
     const config = this.#writeConfig();
     if (data?.file) copyFileSync(data.file, this.#dump);
@@ -76,7 +79,7 @@ export class RedisNode {
     const child = spawn(server, [config], { stdio: ['ignore', 'pipe', 'pipe'], detached: true });
     this.#process = child;
     const listen = (chunk: Buffer): void => {
-      this.#lastWords = (this.#lastWords + chunk.toString()).slice(-2000);
+      this.#recentOutput = (this.#recentOutput + chunk.toString()).slice(-2000);
     };
     child.stdout.on('data', listen);
     child.stderr.on('data', listen);
@@ -86,45 +89,45 @@ export class RedisNode {
         this.#options.onProcess();
         reject(new RedisServerUnusable(`${server} did not start for ${this.id}: ${reason}`));
       };
-      // A program that cannot be run emits `error`, but never `exit`.
+      // A program that cannot be spawned emits `error` but never `exit`.
       child.once('error', (error) => over(error.message));
-      child.once('exit', () => over(reasonIn(this.#lastWords)));
+      child.once('exit', () => over(reasonIn(this.#recentOutput)));
     });
     ended.catch(() => {});
     this.#options.onProcess();
     await Promise.race([this.control.ping(), ended]);
-    if (this.#cluster) await Promise.race([this.#untilServing(), ended]);
+    if (this.#cluster) await Promise.race([this.#waitUntilServing(), ended]);
     if (this.#options.timestamps) void this.#sendTimestamps(child);
   }
 
-  /** In cluster mode, a master answers CLUSTERDOWN for its first two seconds. */
-  #untilServing(): Promise<void> {
+  /** In cluster mode, a master returns CLUSTERDOWN for its first two seconds. */
+  #waitUntilServing(): Promise<void> {
     const isServing = async (): Promise<boolean> => (await this.control.cluster('INFO')).includes('cluster_state:ok');
     return until(isServing, `${this.id} did not join its cluster`);
   }
 
-  /** Goes on until the process ends. A replica passes on its primary's stream, and adds nothing. */
+  /** Runs until the process exits. A replica only forwards its primary's stream. */
   async #sendTimestamps(child: ChildProcess): Promise<void> {
     while (this.#process === child) {
-      // The call fails if the sandbox stops meanwhile.
-      if (!this.#follows) await this.control.call('DEBUG', 'REPLICATE', ...timestampCommand).catch(() => {});
+      // The call fails if the sandbox stops in the meantime.
+      if (!this.#replicaOf) await this.control.call('DEBUG', 'REPLICATE', ...timestampCommand).catch(() => {});
       await wait(1000, undefined, { ref: false });
     }
   }
 
-  /** Copies the node at `address` from now on. Without an address, the node takes writes. */
+  /** Replicates from the node at `address`. Without an address, the node becomes writable. */
   async follow(address: Address | undefined): Promise<void> {
-    this.#follows = address;
+    this.#replicaOf = address;
     await (address ? this.control.replicaof(address.host, address.port) : this.control.replicaof('NO', 'ONE'));
   }
 
-  /** Writes the node's current data to a file of its own. */
+  /** Saves the node's current data to a separate file. */
   async save(file: string): Promise<void> {
-    // The control connection would wait for the process for ever.
+    // The control connection would wait for the process indefinitely.
     if (!this.#process) throw new Error(`${this.id} is down`);
-    // A replica still has the file of its first copy, which must not be mistaken for the new one.
+    // A replica still has the file from its initial sync, which must not be mistaken for the new one.
     rmSync(this.#dump, { force: true });
-    // `SCHEDULE`: if the server is just copying its data to a replica, the save waits until that is done.
+    // With `SCHEDULE`, the save waits for any full sync to a replica that is in progress.
     await this.control.bgsave('SCHEDULE');
     while (!existsSync(this.#dump)) {
       if (/rdb_last_bgsave_status:err/.test(await this.control.info('persistence')))
@@ -140,14 +143,14 @@ export class RedisNode {
     return new RegExp(`^${field}:(.*?)\\r?$`, 'm').exec(section)?.[1];
   }
 
-  /** Signals the process and the child that it may have forked to copy its data. Both are in one process group. */
+  /** Signals the process group, which includes any child that the server forked to save its data. */
   signal(name: NodeJS.Signals): void {
     const { pid } = this;
     if (pid === undefined) return;
     try {
       process.kill(-pid, name);
     } catch (error) {
-      // The process is gone already, but its exit was not noticed yet.
+      // The process has already exited, but the event has not been delivered yet.
       if (!(error instanceof Error && 'code' in error && error.code === 'ESRCH')) throw error;
     }
   }
@@ -165,7 +168,7 @@ export class RedisNode {
     await this.kill();
   }
 
-  /** The file that Redis writes its data to, and reads when it starts. */
+  /** The file that Redis saves its data to and loads at startup. */
   get #dump(): string {
     return path.join(this.#options.folder, this.id, 'dump.rdb');
   }
@@ -182,7 +185,7 @@ export class RedisNode {
       password,
       login,
       timestamps,
-      follows: this.#follows,
+      follows: this.#replicaOf,
       cluster: this.#cluster,
       isServerless,
     });
@@ -191,7 +194,7 @@ export class RedisNode {
   }
 }
 
-/** The last warning in a server's log, or else its last line. */
+/** Returns the last warning in a server's log, or else its last line. */
 const reasonIn = (log: string): string => {
   const lines = log.trim().split('\n');
   return lines.findLast((line) => line.includes(' # ')) ?? lines.at(-1) ?? '';

@@ -6,7 +6,7 @@ import type { RedisEndpoint } from './endpoints.ts';
 import { hangConnections } from './hang-connections.ts';
 
 export interface Relays {
-  /** Every endpoint name → its loopback address for clients from outside. */
+  /** Maps each endpoint name to its loopback address for clients outside the Regions. */
   readonly names: () => Map<string, string>;
   /** The real addresses for a client in `from`, by endpoint name and by loopback address. */
   readonly addressesFrom: (from: Place) => ReadonlyMap<string, Address>;
@@ -19,24 +19,24 @@ interface RelaysOptions {
   readonly network: Network;
   readonly port: number;
   readonly endpoints: readonly RedisEndpoint[];
-  /** Path of the Unix socket of a node. */
+  /** Returns the path of a node's Unix socket. */
   readonly socketOf: (node: string) => string;
-  /** The same for clients, if they must speak TLS. Replicas never do. @default `socketOf` */
+  /** Returns the socket path for clients, if they must use TLS. Replicas never use TLS. @default `socketOf` */
   readonly clientSocketOf?: ((node: string) => string) | undefined;
   readonly detours?: Detours | undefined;
 }
 
-/** In cluster mode, servers connect to the same addresses as clients, and an address may lead to another node. */
+/** In cluster mode, servers connect to the same addresses as clients, and an address can route to a different node. */
 export interface Detours {
-  /** The node that a client reaches at an endpoint now. */
+  /** Returns the node that a client currently reaches at an endpoint. */
   readonly nodeForClients: (endpoint: RedisEndpoint) => string;
-  /** The route of a connection that a server made. Undefined for that of a client. */
+  /** Returns the route for a connection from a server. Undefined for a connection from a client. */
   readonly routeForServers: (endpoint: RedisEndpoint, connection: Socket) => Route | undefined;
 }
 
 /**
- * Opens a relay for each pair of a place and an endpoint. Clients outside every Region use relays at the public addresses;
- * each Region has relays at hidden addresses. If one address is not available, all relays are closed again.
+ * Opens a relay for each combination of location and endpoint. Clients outside the Regions use relays at the public
+ * addresses, and each Region has relays at internal addresses. If any address is unavailable, all relays are closed.
  */
 export const openRelays = async (options: RelaysOptions): Promise<Relays> => {
   const { network, endpoints, port, detours } = options;
@@ -83,7 +83,7 @@ export const openRelays = async (options: RelaysOptions): Promise<Relays> => {
     addressesFrom: (from) => tables.get(from) ?? new Map(),
     nodeFrom: (from, node) => {
       const address = nodes.get(`${from}|${node}`);
-      if (!address) throw new RangeError(`no way from ${from} to ${node}`);
+      if (!address) throw new RangeError(`no route from ${from} to ${node}`);
       return address;
     },
     close,
@@ -107,11 +107,11 @@ const table = async (
 interface Public {
   readonly network: Network;
   readonly endpoints: readonly RedisEndpoint[];
-  /** One for each endpoint, in the same order. */
+  /** One relay per endpoint, in the same order. */
   readonly relays: readonly Relay[];
 }
 
-/** Applications that connect to a dark Region get no answer at all, neither a connection nor a refusal. */
+/** Makes connections to an unreachable Region hang, so that they are neither accepted nor refused. */
 const hangWhileDark = ({ network, endpoints, relays }: Public): (() => Promise<void>) => {
   const hanging = new Map<string, () => Promise<void>>();
   const regions = new Set(endpoints.map(({ region }) => region));
@@ -148,7 +148,7 @@ interface Hidden {
   readonly open: Open;
 }
 
-/** Endpoints of the same node share one relay here, because nobody sees its address. */
+/** Endpoints of the same node share an internal relay, because its address is never exposed. */
 const hiddenTable = ({ from, endpoints, nodes, open }: Hidden): Promise<Map<string, Address>> =>
   table(endpoints, async (endpoint) => {
     const key = `${from}|${endpoint.node}`;

@@ -5,18 +5,21 @@ import type { RedisEndpoint } from './endpoints.ts';
 import type { RedisNode } from './redis-node.ts';
 import { RedisServerUnusable } from './server.ts';
 
-/** How the servers of all Regions copy each other. That differs with and without cluster mode. */
+/**
+ * Manages replication between the servers in all Regions. The implementation depends on whether cluster mode is
+ * enabled.
+ */
 export interface Replication extends Pick<Backing, 'promote' | 'demote'> {
-  /** Starts every server, and resolves once every replica is in sync. */
+  /** Starts every server and resolves once all replicas are in sync. */
   readonly start: (beginning: Beginning) => Promise<void>;
 }
 
-/** What the servers begin with. */
+/** The initial state of the servers. */
 export interface Beginning {
   readonly primary: ClusterRef;
-  /** Keys of users, stored before anything else happens. */
+  /** Seed keys, which are stored before anything else happens. */
   readonly content?: Readonly<Record<string, string>>;
-  /** Initial data, as such servers saved it: one content per shard. */
+  /** Initial data from server snapshots, with one dump per shard. */
   readonly data?: readonly Content[];
 }
 
@@ -24,13 +27,13 @@ export const regionsOf = (endpoints: readonly RedisEndpoint[]): readonly string[
   ...new Set(endpoints.map(({ region }) => region)),
 ];
 
-/** Waits for all starts, even after a failure, so that no server starts after the cleanup. */
+/** Waits for all starts to settle, even after a failure, so that no server starts after cleanup. */
 export const allStarted = async <T>(starts: readonly Promise<T>[]): Promise<T[]> => {
   await Promise.allSettled(starts);
   return await Promise.all(starts);
 };
 
-/** Real servers take real time: this looks every 25 ms, and after 20 s throws `RedisServerUnusable` with `failure`. */
+/** Polls every 25 ms in real time. Throws `RedisServerUnusable` with `failure` after 20 s. */
 export const until = async (holds: () => Promise<boolean>, failure: string): Promise<void> => {
   const deadline = performance.now() + 20_000;
   while (!(await holds())) {
@@ -41,11 +44,11 @@ export const until = async (holds: () => Promise<boolean>, failure: string): Pro
 
 export const isMaster = async (node: RedisNode): Promise<boolean> => (await node.replication('role')) === 'master';
 
-/** Waits until every replica among these nodes has its copy. */
+/** Waits until every replica among these nodes has synced. */
 export const inSync = async (nodes: Iterable<RedisNode>): Promise<void> => {
   for (const node of nodes)
     await until(
       async () => (await isMaster(node)) || (await node.replication('master_link_status')) === 'up',
-      `${node.id} did not get its copy of the data`,
+      `${node.id} did not finish its initial sync`,
     );
 };

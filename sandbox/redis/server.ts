@@ -4,7 +4,7 @@ import { accessSync, constants } from 'node:fs';
 import path from 'node:path';
 import type { Address } from '../relay.ts';
 
-/** Path of the Redis-compatible server on the PATH, Valkey first; undefined if there is none. */
+/** Finds a Redis-compatible server on the PATH, preferring Valkey. Undefined if there is none. */
 export const findRedisServer = (searchPath: string = process.env.PATH ?? ''): string | undefined =>
   findProgram('valkey-server', searchPath) ?? findProgram('redis-server', searchPath);
 
@@ -24,55 +24,55 @@ const isExecutable = (file: string): boolean => {
 };
 
 /**
- * No Redis-compatible server was found, or it did not start. The message is one line that says what to do. Programs
- * exit with status 2.
+ * No Redis-compatible server was found, or it failed to start. The message is a single line that explains what to do.
+ * Programs exit with status 2.
  */
 export class RedisServerUnusable extends Error {
   override readonly name = 'RedisServerUnusable';
   readonly exitStatus = 2;
 }
 
-/** What a cache asks of its clients. */
+/** The credentials that a cache requires. */
 export interface Login {
-  /** Of the default user, like an AUTH token. */
+  /** The default user's password, equivalent to an AUTH token. */
   readonly password: string;
-  /** A user that logs in with an IAM token. A server cannot check such a token, and takes any. */
+  /** A user that authenticates with an IAM token. The server cannot verify these tokens, so it accepts any. */
   readonly iamUser?: string;
 }
 
 interface ServerConfig {
-  /** Undefined lets every client in. */
+  /** Undefined disables authentication. */
   readonly login: Login | undefined;
   readonly folder: string;
   readonly socket: string;
   readonly password: string;
-  /** The address of the node's primary, as the node reaches it. Undefined for a primary. */
+  /** The address at which the node reaches its primary. Undefined for a primary. */
   readonly follows: Address | undefined;
-  /** Whether the control user shall be able to put timestamps into the replication stream. */
+  /** Whether the control user can write timestamps to the replication stream. */
   readonly timestamps: boolean;
-  /** The directives of cluster mode. Undefined without cluster mode. */
+  /** The cluster mode directives. Undefined if cluster mode is disabled. */
   readonly cluster?: readonly string[] | undefined;
   readonly isServerless?: boolean | undefined;
 }
 
 /**
- * ElastiCache puts `REPLCONF TIMESTAMP` into the replication stream every second, also while writes are paused:
- * https://github.com/tair-opensource/RedisShake/issues/506. Other servers do not know that command, so this one has its
- * length, 53 bytes, and changes no data either.
+ * ElastiCache writes `REPLCONF TIMESTAMP` to the replication stream every second, even while writes are paused:
+ * https://github.com/tair-opensource/RedisShake/issues/506. Other servers do not support that command, so this
+ * substitute has the same length (53 bytes) and also leaves the data unchanged.
  */
 export const timestampCommand = ['PING', 'timestamp'.padEnd(32, '.')] as const;
 
-/** Redis 7 brought `DEBUG REPLICATE` for the timestamps, and `cluster-port` and `bind-source-addr` for cluster mode. */
+/** Redis 7 added `DEBUG REPLICATE`, for the timestamps, and `cluster-port` and `bind-source-addr`, for cluster mode. */
 export const isVersion7OrLater = (server: string): boolean =>
   Number(/ v=(\d+)/.exec(spawnSync(server, ['--version'], { encoding: 'utf8' }).stdout ?? '')?.[1]) >= 7;
 
-/** The sandbox's own user, for replication and for what ElastiCache does to its nodes. */
+/** The sandbox's internal user, for replication and for simulated control plane operations. */
 export const controlUser = 'sandbox-control';
 
 /**
- * Commands that ElastiCache restricts (user guide "Supported and restricted commands"). So clients of the sandbox
- * cannot promote or reconfigure a node either. ElastiCache calls these commands unknown; here they are refused with
- * NOPERM.
+ * The commands that ElastiCache restricts (user guide, "Supported and restricted commands"), so that sandbox clients
+ * cannot promote or reconfigure a node either. ElastiCache reports them as unknown commands, whereas the sandbox
+ * rejects them with NOPERM.
  */
 const restricted = [
   'acl',
@@ -89,7 +89,10 @@ const restricted = [
   'sync',
 ];
 
-/** The commands that change a role or a slot in cluster mode. A server before version 7 would not start with these rules. */
+/**
+ * The commands that change a role or a slot in cluster mode. Servers older than version 7 would not start with these
+ * rules.
+ */
 const restrictedInCluster = [
   'addslots',
   'addslotsrange',
@@ -105,7 +108,7 @@ const restrictedInCluster = [
   'setslot',
 ].map((name) => `cluster|${name}`);
 
-/** Those of the further commands that a serverless cache refuses which applications are likely to send. */
+/** The additional commands that a serverless cache rejects, limited to those that applications are likely to send. */
 const restrictedInServerless = ['keys', 'wait', 'memory', 'client|list', 'client|pause'];
 
 const restrictedFor = ({
@@ -121,8 +124,8 @@ const rightsWithout = (commands: readonly string[]): string =>
   `~* &* +@all ${commands.map((name) => `-${name}`).join(' ')} +acl|whoami`;
 
 /**
- * A small node without persistence and without a TCP port. It listens on a Unix socket, so that every client and every
- * replica comes through a relay. Timeouts are short, so that a cut link has an effect within seconds.
+ * Configures a small node without persistence or a TCP port. It listens on a Unix socket, so every client and replica
+ * has to go through a relay. Timeouts are short, so that a network partition takes effect within seconds.
  */
 export const serverConfig = ({ folder, socket, password, follows, timestamps, login, ...mode }: ServerConfig): string =>
   `${[
@@ -131,7 +134,7 @@ export const serverConfig = ({ folder, socket, password, follows, timestamps, lo
     `dir "${folder}"`,
     'save ""',
     'appendonly no',
-    // Room for a million keys.
+    // Enough for a million keys.
     'maxmemory 1gb',
     'repl-backlog-size 1mb',
     'repl-timeout 5',
@@ -159,15 +162,15 @@ const usersOf = (login: Login | undefined): Readonly<Record<string, string>> => 
 interface Watchdog {
   /** Sets the process groups that must not outlive this process. */
   readonly guard: (pids: readonly number[]) => void;
-  /** Ends the watchdog, which removes the folder. For use when no process is left to guard. */
+  /** Stops the watchdog, which removes the folder. Call this when no processes remain. */
   readonly release: () => Promise<void>;
-  /** Has the watchdog end the guarded processes now, and remove the folder. */
+  /** Makes the watchdog kill the guarded processes immediately and remove the folder. */
   readonly strike: () => Promise<void>;
 }
 
 /**
- * Reads lines of process group ids. When the pipe closes, for whatever reason, kills the groups of the last line and
- * removes the folder.
+ * Reads lines of process group ids. When the pipe closes for any reason, kills the groups on the last line and removes
+ * the folder.
  */
 const script = `
 pids=
@@ -177,8 +180,8 @@ rm -rf "$1"
 `;
 
 /**
- * A shell in a session of its own that waits for this process to end. Even a SIGKILL of this process closes the pipe
- * between the two, and so no server and no file is left behind.
+ * Starts a shell in its own session that waits for this process to exit. Even a SIGKILL of this process closes the pipe
+ * between them, so no servers or files are left behind.
  */
 export const startWatchdog = (folder: string): Watchdog => {
   const shell = spawn('sh', ['-c', script, 'watchdog', folder], {

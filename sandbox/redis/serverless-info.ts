@@ -1,7 +1,8 @@
 import type { Socket } from 'node:net';
 
 /**
- * What a serverless cache answers to `INFO`: three sections, no keyspace and no replication id. The fields are those of
+ * Builds a serverless cache's response to `INFO`: three sections, with no keyspace or replication id. The fields come
+ * from
  * https://github.com/symfony/symfony/blob/ec3e1b22236ac259ff7015ec848ae6d8bf85f1ad/src/Symfony/Component/Cache/Tests/Adapter/RedisTagAwareAdapterPolicyTest.php
  */
 export const serverlessInfo = (host: string, section = 'default'): string => {
@@ -17,8 +18,8 @@ export const serverlessInfo = (host: string, section = 'default'): string => {
 };
 
 /**
- * Makes a real server give that answer: each `INFO` that is written to it becomes an `ECHO`, which keeps its place in a
- * pipeline. A command that is split over two packets gets the server's own answer.
+ * Makes a real server return that response by rewriting each `INFO` to an `ECHO`, which preserves its position in a
+ * pipeline. A command that is split across two packets gets the server's real response.
  */
 export const withServerlessInfo = (server: Socket, host: string): Socket => {
   const write = server.write.bind(server);

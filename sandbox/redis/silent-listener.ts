@@ -2,16 +2,16 @@ import { createServer } from 'node:net';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Address } from '../relay.ts';
 
-/** What `hangConnections` passes to its thread. */
+/** The data that `hangConnections` passes to its thread. */
 export interface SilentListener {
   readonly addresses: readonly Address[];
-  /** Set to 1 to end the thread. */
+  /** Set to 1 to stop the thread. */
   readonly flag: Int32Array;
 }
 
 /**
- * Listens at some addresses, and then blocks its event loop, which never accepts a connection. Once the kernel's queue
- * is full, the kernel drops every further attempt, as a lost Region does.
+ * Listens on the given addresses and then blocks its event loop, so that connections are never accepted. Once the
+ * backlog is full, the kernel drops all further attempts, just like a lost Region.
  */
 const { addresses, flag }: SilentListener = workerData;
 const listening = addresses.map(

@@ -10,7 +10,7 @@ import { checkingTokens } from './iam-login.ts';
 import { withServerlessInfo } from './serverless-info.ts';
 
 export interface TlsFronts {
-  /** Path of the Unix socket at which a node speaks TLS. */
+  /** Returns the path of the Unix socket where a node accepts TLS. */
   readonly socketOf: (node: string) => string;
   readonly close: () => void;
 }
@@ -18,9 +18,9 @@ export interface TlsFronts {
 const alwaysOpen = { open: () => true, onChange: () => () => {} };
 
 /**
- * Ends TLS in front of each node. A server has no TLS on its Unix socket, and may be built without any. The fronts lie
- * behind the relays, so no handshake passes a cut link. Those of a `serverless` cache also check IAM tokens, and
- * answer `INFO` as AWS does.
+ * Terminates TLS in front of each node, because servers do not support TLS on a Unix socket and may be built without
+ * it. The terminators are behind the relays, so a handshake cannot cross a network partition. For a `serverless` cache,
+ * they also check IAM tokens and respond to `INFO` as AWS does.
  */
 export const openTlsFronts = async (
   fleet: Fleet,

@@ -1,4 +1,4 @@
-/** The package ships no types. It writes into the definition that it checks. */
+/** The package does not ship types. It mutates the definition that it validates. */
 declare module 'asl-validator' {
   export default function aslValidator(
     definition: unknown,

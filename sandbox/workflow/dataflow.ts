@@ -3,21 +3,25 @@ import type { State, WorkflowPorts } from './definition.ts';
 import type { Progress, Trail } from './events.ts';
 import { StateFailure } from './failure.ts';
 
-/** What a state does between its `Parameters` and its `ResultSelector`. */
+/** The work that a state performs between `Parameters` and `ResultSelector`. */
 type Perform = (input: Json) => Promise<Json>;
 
-/** The member that holds our context object: the library overwrites `$$.Execution`, but leaves other members alone. */
+/**
+ * The member that contains the sandbox's context object. The library overwrites `$$.Execution` but leaves other members
+ * alone.
+ */
 const contextName = 'Object';
 
 /**
- * Longer than any test, shorter than the 2³¹ ms at which a timer fires at once. The caller enforces the real deadlines.
+ * Longer than any test, but below the 2³¹ ms limit at which a timer fires immediately. The caller enforces the real
+ * deadlines.
  */
 const noTimeoutSeconds = 2_000_000;
 
 /**
  * Runs one state through aws-local-stepfunctions: `InputPath`, `Parameters`, `ResultSelector`, `ResultPath`,
- * `OutputPath`, intrinsic functions. With `perform`, the state becomes a Task that calls `perform`. Rejects with
- * `StateFailure`, or with the error of `perform`.
+ * `OutputPath` and intrinsic functions. With `perform`, the state becomes a Task that calls `perform`. Rejects with
+ * `StateFailure` or with the error from `perform`.
  */
 export const flow = async (
   fields: Readonly<Record<string, unknown>>,
@@ -34,7 +38,7 @@ export const flow = async (
 export const template = (parameters: Readonly<Record<string, unknown>>, input: Json, context: Json): Promise<Json> =>
   flow({ Type: 'Pass', Parameters: parameters }, input, { context });
 
-/** Evaluates a Choice state. Returns the name of the chosen state, and its input. */
+/** Evaluates a Choice state. Returns the name and input of the chosen state. */
 export const choose = async (state: State, input: Json, context: Json): Promise<{ next: string; output: Json }> => {
   const targets = [...list(state.Choices), { Next: state.Default }].map(({ Next }) => String(Next));
   const marks = targets.map((next) => [
@@ -58,11 +62,11 @@ const run = async (
   { context, perform }: { readonly context: Json; readonly perform?: Perform },
 ): Promise<Json> => {
   const definition = rewrite({ StartAt: 'only', States: states });
-  // The library's type of a definition is narrower than JSON; parseDefinition has checked this one.
+  // The library's definition type is narrower than JSON, but parseDefinition has validated this value.
   const machine = new StateMachine(definition as unknown as StateMachineDefinition, {
     validationOptions: { noValidate: true },
   });
-  // The library's JSON types are mutable, and ours are not. The library clones what it changes.
+  // The library's JSON types are mutable and the sandbox's are not. The library clones anything that it modifies.
   const overrides = perform ? { taskResourceLocalHandlers: { only: perform as never } } : {};
   try {
     return (await machine.run(input as never, { context: { [contextName]: context }, overrides }).result) as Json;
@@ -77,7 +81,7 @@ const failureOf = (error: unknown): unknown => {
   return new StateFailure(cause.name, cause.message === cause.name ? undefined : cause.message);
 };
 
-/** Turns every `$$` of a path, a template or an intrinsic function into our context object. */
+/** Rewrites every `$$` in a path, template or intrinsic function to refer to the sandbox's context object. */
 const rewrite = (value: unknown, key = ''): unknown => {
   if (Array.isArray(value)) return value.map((item) => rewrite(item));
   if (typeof value === 'string')
@@ -89,7 +93,7 @@ const rewrite = (value: unknown, key = ''): unknown => {
 
 const contextPath = (path: string): string => path.replaceAll(/\$\$(?=[.[),\s]|$)/g, `$$$$.${contextName}`);
 
-/** What the states of one sequence share. A sequence is the execution itself, or one branch. */
+/** The context that the states in a sequence share. A sequence is either the whole execution or one branch. */
 export interface Scope {
   readonly ports: WorkflowPorts;
   readonly region: string;
@@ -97,7 +101,7 @@ export interface Scope {
   readonly stateMachineArn: string;
   /** `$$.Execution` and `$$.StateMachine`. */
   readonly context: { readonly [key: string]: Json };
-  /** Aborts with the reason why the sequence ends early. */
+  /** Aborts with the reason if the sequence ends early. */
   readonly signal: AbortSignal;
   readonly trail: Trail;
 }
@@ -113,13 +117,13 @@ export interface Visit {
   readonly context: { readonly [key: string]: Json };
 }
 
-/** A JSON value, as executions carry it from state to state. */
+/** A JSON value that is passed between states. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
-/** Parses JSON text that `JSON.stringify` wrote or the caller checked. Throws on anything else. */
+/** Parses JSON text that came from `JSON.stringify` or that the caller has validated. Throws if it is invalid. */
 export const parseJson = (text: string): Json => JSON.parse(text);
 
-/** Step Functions carries at most 262,144 bytes of UTF-8 per input, output or result (Step Functions quotas). */
+/** Step Functions limits each input, output or result to 262,144 bytes of UTF-8 (Step Functions quotas). */
 export const maximumPayloadBytes = 262_144;
 
 export const tooLarge = (text: string): boolean => Buffer.byteLength(text) > maximumPayloadBytes;

@@ -43,15 +43,15 @@ export type State = z.infer<typeof State>;
 export type Branch = z.infer<typeof Branch>;
 export type Definition = z.infer<typeof Definition>;
 
-/** A definition that Step Functions, or the sandbox, would not run. The message lists every problem. */
+/** A definition that Step Functions or the sandbox cannot run. The message lists every problem. */
 class InvalidDefinition extends Error {
   override readonly name = 'InvalidDefinition';
 }
 
-/** Parsed definitions by their text. */
+/** Caches parsed definitions by their text. */
 const read = new Map<string, Definition>();
 
-/** Reads an ASL definition (JSONPath). Throws `InvalidDefinition`. */
+/** Parses an ASL definition (JSONPath). Throws `InvalidDefinition`. */
 export const parseDefinition = (text: string): Definition => {
   const known = read.get(text) ?? readDefinition(text);
   read.set(text, known);
@@ -60,7 +60,8 @@ export const parseDefinition = (text: string): Definition => {
 
 const readDefinition = (text: string): Definition => {
   const json = readJson(text);
-  if (hasJsonata(text)) throw new InvalidDefinition('the sandbox runs JSONPath definitions, and this one uses JSONata');
+  if (hasJsonata(text))
+    throw new InvalidDefinition('the sandbox only runs JSONPath definitions, but this one uses JSONata');
 
   const problems = problemsOf(text);
   if (problems !== undefined) throw new InvalidDefinition(problems);
@@ -82,7 +83,7 @@ const readJson = (text: string) => {
   }
 };
 
-/** A call of a function by a state machine's role. */
+/** A function invocation with a state machine's role. */
 export interface TaskInvocation {
   readonly functionName: string;
   readonly region: string;
@@ -100,21 +101,21 @@ export interface TaskInvocationResult {
 
 export interface WorkflowPorts {
   readonly clock: Clock;
-  /** In [0, 1), for the jitter of retries. */
+  /** Returns a number in [0, 1), for retry jitter. */
   readonly random: () => number;
-  /** Rejects with `AwsError` if IAM or Lambda refuses. If the function fails, that is a result. */
+  /** Rejects with `AwsError` if IAM or Lambda rejects the call. A function error is returned as a result. */
   readonly invoke: (invocation: TaskInvocation) => Promise<TaskInvocationResult>;
   /**
-   * Publishes to SNS as a state machine's role. `message` is the whole request as JSON text, and the answer is JSON
-   * text too.
+   * Publishes to SNS with a state machine's role. `message` is the whole request, and both it and the response are JSON
+   * text.
    */
   readonly notify?:
     | ((publication: Pick<TaskInvocation, 'region' | 'roleArn'> & { readonly message: string }) => Promise<string>)
     | undefined;
   readonly tokens: TaskTokens;
-  /** Resolves once the Region is not dark. */
+  /** Resolves once the Region is reachable. */
   readonly alive: () => Promise<void>;
-  /** Called for every state that is entered or left. */
+  /** Called whenever a state is entered or exited. */
   readonly onState?: (step: {
     readonly name: string;
     readonly type: string;

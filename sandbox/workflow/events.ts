@@ -6,7 +6,7 @@ import type { TaskCall } from './lambda-call.ts';
 
 type Details = Omit<HistoryEvent, 'id' | 'previousEventId' | 'timestamp' | 'type'>;
 
-/** An execution's history, as GetExecutionHistory shows it. Ids count from 1. */
+/** An execution's history, as GetExecutionHistory returns it. Ids start at 1. */
 export class EventLog {
   readonly events: HistoryEvent[] = [];
   readonly #clock: Clock;
@@ -23,7 +23,7 @@ export class EventLog {
   }
 }
 
-/** The chain of events of one branch: each event names the one before it. */
+/** The event chain of one branch, in which each event refers to the previous one. */
 export class Trail {
   readonly #log: EventLog;
   #last: number;
@@ -42,22 +42,22 @@ export class Trail {
     return this.#last;
   }
 
-  /** A separate chain that begins at the newest event. */
+  /** Starts a separate chain from the latest event. */
   fork(): Trail {
     return new Trail(this.#log, this.#last);
   }
 }
 
 /**
- * How far a sequence of states has come. A redrive continues there: at the state that did not succeed, with its
- * original input, and in a Parallel state only in the branches that did not end.
+ * Tracks the progress of a sequence of states. A redrive resumes at the state that did not succeed, with its original
+ * input. In a Parallel state, it only resumes the unfinished branches.
  */
 export class Progress {
   #at: { readonly name: string; readonly input: Json } | undefined;
   #ended: { readonly output: Json } | undefined;
   #branches: readonly Progress[] | undefined;
 
-  /** The state that was entered last and has not been left. */
+  /** The last state that was entered and not yet exited. */
   get at(): { readonly name: string; readonly input: Json } | undefined {
     return this.#at;
   }
@@ -77,13 +77,13 @@ export class Progress {
     this.#ended = { output };
   }
 
-  /** The progress of each branch of the Parallel state that is being visited. */
+  /** Returns the progress of each branch of the current Parallel state. */
   branches(count: number): readonly Progress[] {
     this.#branches ??= Array.from({ length: count }, () => new Progress());
     return this.#branches;
   }
 
-  /** A retry of a Parallel state runs all of its branches from their beginning. */
+  /** Retrying a Parallel state reruns all of its branches from the start. */
   forgetBranches(): void {
     this.#branches = undefined;
   }
@@ -94,7 +94,7 @@ interface Limits {
   readonly heartbeat: number | undefined;
 }
 
-/** Writes the events of one attempt of a Task into the execution's history. */
+/** Writes the events of one Task attempt to the execution's history. */
 export interface TaskEventWriter {
   readonly scheduled: (limits: Limits) => void;
   readonly started: () => void;

@@ -3,12 +3,12 @@ import type { Catcher, Retrier, State } from './definition.ts';
 /** A state's failure. `Retry` and `Catch` match `error`; the catcher receives `text` as `Cause`. */
 export class StateFailure extends Error {
   override readonly name = 'StateFailure';
-  /** Absent if a Fail state names no error. */
+  /** Absent if a Fail state does not specify an error. */
   readonly error: string | undefined;
   readonly text: string | undefined;
 
   constructor(error: string | undefined, text: string | undefined) {
-    super(`${error ?? 'a failure without a name'}: ${text ?? ''}`);
+    super(`${error ?? 'unnamed error'}: ${text ?? ''}`);
     this.error = error;
     this.text = text;
   }
@@ -25,7 +25,7 @@ export const dataLimitExceeded = (state: string): StateFailure =>
   );
 
 /**
- * Why an execution or a branch ends although none of its states failed: it was stopped, it timed out, or another branch
+ * The reason why an execution or branch ends without a state failing: it was stopped, it timed out, or another branch
  * failed.
  */
 export class ExecutionEnd extends Error {
@@ -55,11 +55,14 @@ const matches = (names: readonly string[], { error }: StateFailure, type: State[
   return type === 'Task' && error !== 'States.Timeout' && names.includes('States.TaskFailed');
 };
 
-/** The attempts of one visit to a state. Each retrier has its own count, which starts again with each visit. */
+/** Tracks the attempts during one visit to a state. Each retrier has its own count, which is reset on each visit. */
 export class Attempts {
   #used = new Map<Retrier, number>();
 
-  /** Seconds to wait before trying again, or undefined to give up. `random` in [0, 1) is for `JitterStrategy: FULL`. */
+  /**
+   * Returns the number of seconds to wait before retrying, or undefined to give up. `random` returns a number in [0, 1)
+   * for `JitterStrategy: FULL`.
+   */
   delaySeconds(state: State, failure: StateFailure, random: () => number): number | undefined {
     const retrier = state.Retry.find(({ ErrorEquals }) => matches(ErrorEquals, failure, state.Type));
     if (!retrier) return undefined;
@@ -75,7 +78,7 @@ export class Attempts {
     return retrier.JitterStrategy === 'FULL' ? seconds * random() : seconds;
   }
 
-  /** How often this visit has retried so far: `$$.State.RetryCount`. */
+  /** The number of retries so far in this visit: `$$.State.RetryCount`. */
   get count(): number {
     return [...this.#used.values()].reduce((sum, used) => sum + used, 0);
   }

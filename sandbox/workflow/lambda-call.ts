@@ -3,7 +3,7 @@ import { type Json, parseJson } from './dataflow.ts';
 import type { TaskInvocationResult } from './definition.ts';
 import { StateFailure } from './failure.ts';
 
-/** What a Task requests from Lambda or SNS. */
+/** A Task's request to Lambda or SNS. */
 export interface TaskCall {
   readonly service: 'lambda' | 'sns';
   readonly resource: string;
@@ -13,7 +13,7 @@ export interface TaskCall {
   readonly optimized: boolean;
   /** `.waitForTaskToken` */
   readonly waits: boolean;
-  /** The whole of `Parameters`, as TaskScheduled shows it. */
+  /** The complete `Parameters`, as shown in TaskScheduled. */
   readonly parameters: string;
 }
 
@@ -33,7 +33,7 @@ export const readCall = (resource: string, task: Json): TaskCall => {
     if (!/^arn:aws[\w-]*:lambda:/.test(resource))
       throw new StateFailure(
         'States.Runtime',
-        `The sandbox has no resource '${resource}': it invokes Lambda functions, and publishes to SNS.`,
+        `The sandbox does not support the resource '${resource}': it only invokes Lambda functions and publishes to SNS.`,
       );
     return {
       service: 'lambda',
@@ -49,7 +49,7 @@ export const readCall = (resource: string, task: Json): TaskCall => {
   const { FunctionName, Payload = {}, ...others } = Object.fromEntries(Object.entries(task ?? {}));
   const unknown = Object.keys(others);
   if (unknown.length > 0)
-    throw new StateFailure('States.Runtime', `The sandbox's lambda:invoke does not know '${unknown.join("', '")}'.`);
+    throw new StateFailure('States.Runtime', `The sandbox's lambda:invoke does not support '${unknown.join("', '")}'.`);
   if (typeof FunctionName !== 'string')
     throw new StateFailure('States.Runtime', `The field 'FunctionName' is required but was missing`);
   const payload = JSON.stringify(Payload);
@@ -65,11 +65,12 @@ export const wrapResult = (result: TaskInvocationResult): Json => ({
   StatusCode: 200,
 });
 
-/** DescribeExecution's `cause` holds at most 32,768 characters. */
+/** DescribeExecution's `cause` is limited to 32,768 characters. */
 const clip = (text: string): string => text.slice(0, 32_768);
 
 /**
- * A function's failure: its `errorType`, and its whole error as text. Without an `errorType`, it is `Lambda.Unknown`.
+ * Converts a function error to a state failure, with its `errorType` and the full error text. Without an `errorType`,
+ * the error is `Lambda.Unknown`.
  */
 export const functionFailure = (payload: string): StateFailure => {
   const error = new Map(Object.entries(readError(payload) ?? {})).get('errorType');
@@ -85,8 +86,8 @@ const readError = (payload: string): Json => {
 };
 
 /**
- * A refusal by Lambda or IAM, under the exception's name in AWS's SDK for Java, which Step Functions uses. A code that
- * is no modelled exception of Lambda, for example AccessDeniedException, becomes `Lambda.AWSLambdaException`.
+ * Converts a Lambda or IAM error to the exception name from the AWS SDK for Java, which Step Functions uses. A code
+ * that is not a modelled Lambda exception, such as AccessDeniedException, becomes `Lambda.AWSLambdaException`.
  */
 export const refusal = (reason: unknown): unknown => {
   if (!(reason instanceof AwsError)) return reason;

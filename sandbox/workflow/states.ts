@@ -6,17 +6,17 @@ import { Attempts, catcherFor, dataLimitExceeded, ExecutionEnd, StateFailure } f
 import { runTask } from './task.ts';
 import { pause, runWait, until } from './tokens.ts';
 
-/** Where a state leads. Without `next`, the sequence ends. */
+/** The transition out of a state. Without `next`, the sequence ends. */
 interface Step {
   readonly next?: string | undefined;
   readonly output: Json;
-  /** A catcher leads to `next`, because the state failed. */
+  /** The state failed, and `next` comes from a catcher. */
   readonly caught?: true;
 }
 
 /**
- * Runs a sequence of states to its end, from its beginning or from where `progress` stands. Rejects with
- * `StateFailure`, or with the reason of the scope's signal.
+ * Runs a sequence of states to completion, either from the start or from the position in `progress`. Rejects with
+ * `StateFailure` or with the abort reason of the scope's signal.
  */
 export const runStates = async (sequence: Branch, input: Json, scope: Scope, progress: Progress): Promise<Json> => {
   if (progress.ended) return progress.ended.output;
@@ -24,7 +24,7 @@ export const runStates = async (sequence: Branch, input: Json, scope: Scope, pro
   let step: Step = { next: progress.at?.name ?? sequence.StartAt, output: progress.at?.input ?? input };
   while (step.next !== undefined) {
     const state = sequence.States[step.next];
-    if (!state) throw new StateFailure('States.Runtime', `there is no state called ${step.next}`);
+    if (!state) throw new StateFailure('States.Runtime', `there is no state named ${step.next}`);
     progress.enter(step.next, step.output, { resumed });
     resumed = false;
     await until(scope.ports.alive(), scope.signal);
@@ -111,7 +111,7 @@ const declaredFailure = async (state: State, { input, context }: Visit): Promise
 const isObject = (value: Json): value is { readonly [key: string]: Json } =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** `$$`, as "Accessing execution data from the Context object in Step Functions" describes it. */
+/** Builds `$$`, as described in "Accessing execution data from the Context object in Step Functions". */
 const contextOf = ({ name, scope, entered, attempts }: Attempt): Visit['context'] => ({
   ...scope.context,
   State: { Name: name, EnteredTime: entered, RetryCount: attempts.count },
@@ -126,13 +126,13 @@ const asFailure = (reason: unknown, { name, entered }: { name: string; entered: 
   return new StateFailure('States.Runtime', `${where} ${text}`);
 };
 
-/** Every state type has `<Type>StateEntered`; a Fail state is never left. */
+/** Every state type has `<Type>StateEntered`. A Fail state is never exited. */
 const eventType = (state: State, what: 'Entered' | 'Exited'): HistoryEventType =>
   state.Type === 'Fail' ? 'FailStateEntered' : `${state.Type}State${what}`;
 
 /**
- * A Parallel state. The first branch that fails ends the others, whatever they wait for. A redrive runs only the
- * branches that did not end.
+ * Runs a Parallel state. The first branch to fail aborts the others, regardless of what they are waiting for. A redrive
+ * only runs the unfinished branches.
  */
 const runBranches = async (state: State, { input, context, scope, progress }: Visit): Promise<Json> => {
   const { Branches = [], Resource: _none, ...fields } = state;

@@ -6,7 +6,9 @@ import { dataLimitExceeded, heartbeatMissed, StateFailure, timedOut } from './fa
 import { functionFailure, readCall, readResult, refusal, type TaskCall, wrapResult } from './lambda-call.ts';
 import { orAbort, until } from './tokens.ts';
 
-/** A Task state: invokes its function. With `.waitForTaskToken`, it then waits for the answer that names the token. */
+/**
+ * Runs a Task state by invoking its function. With `.waitForTaskToken`, it then waits for a callback with the token.
+ */
 export const runTask = async (state: State, visit: Visit): Promise<Json> => {
   const { Parameters, TimeoutSeconds, TimeoutSecondsPath, HeartbeatSeconds, HeartbeatSecondsPath, ...fields } = state;
   const wrapped = {
@@ -82,7 +84,7 @@ const publish = async (
   { notify }: Visit['scope']['ports'],
   publication: Parameters<NonNullable<WorkflowPorts['notify']>>[0],
 ): Promise<string> => {
-  if (!notify) throw new StateFailure('States.Runtime', 'There is no SNS here.');
+  if (!notify) throw new StateFailure('States.Runtime', 'SNS is not available in this simulation.');
   try {
     return await notify(publication);
   } catch (error) {
@@ -92,7 +94,7 @@ const publish = async (
 
 const tokenOf = (context: Visit['context']): string => String(new Map(Object.entries(context.Task ?? {})).get('Token'));
 
-/** The answer may arrive before the function that received the token has returned. */
+/** The callback can arrive before the function that received the token has returned. */
 const answerTo = (token: string, scope: Visit['scope'], deadlines: Deadlines): Promise<Json> =>
   orAbort(deadlines.over, (resolve, reject) => {
     const close = scope.ports.tokens.open(token, {
@@ -110,11 +112,11 @@ const answerTo = (token: string, scope: Visit['scope'], deadlines: Deadlines): P
     return close;
   });
 
-/** `TimeoutSeconds` and `HeartbeatSeconds` of one attempt. */
+/** Enforces `TimeoutSeconds` and `HeartbeatSeconds` for one attempt. */
 class Deadlines {
-  /** Aborts with what ended the attempt: a timeout, a missed heartbeat, or the reason of the scope's signal. */
+  /** Aborts with the cause: a timeout, a missed heartbeat, or the abort reason of the scope's signal. */
   readonly signal: AbortSignal;
-  /** Aborts when `signal` does, and also when the attempt has ended in another way. */
+  /** Aborts when `signal` does, and also when the attempt ends in any other way. */
   readonly over: AbortSignal;
   readonly #clock: Visit['scope']['ports']['clock'];
   readonly #heartbeat: number | undefined;

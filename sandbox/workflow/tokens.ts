@@ -4,7 +4,7 @@ import { flow, type Json, parseJson, tooLarge, type Visit } from './dataflow.ts'
 import type { State } from './definition.ts';
 import { StateFailure } from './failure.ts';
 
-/** A task that waits for its result. */
+/** A task that is waiting for its result. */
 interface WaitingTask {
   readonly stateMachineArn: string;
   readonly succeed: (output: Json) => void;
@@ -14,7 +14,7 @@ interface WaitingTask {
 
 const gone = () => new AwsError('TaskTimedOut', "Task Timed Out: 'Provided task does not exist anymore'");
 
-/** Task tokens of one Region. A token can end its task once, and is invalid afterwards. */
+/** The task tokens of one Region. A token can complete its task once, and is invalid afterwards. */
 export class TaskTokens {
   readonly #waiting = new Map<string, WaitingTask>();
   readonly #ended = new Set<string>();
@@ -24,13 +24,13 @@ export class TaskTokens {
     this.#random = random;
   }
 
-  /** A new token that nobody can guess from other tokens. */
+  /** Creates a token that cannot be guessed from other tokens. */
   create(): string {
     const bytes = Uint8Array.from({ length: 96 }, () => Math.floor(this.#random() * 256));
     return `AQC${Buffer.from(bytes).toString('base64')}`;
   }
 
-  /** Registers a task that waits. The token's holder may end the task until the returned function is called. */
+  /** Registers a waiting task. The token's holder can complete the task until the returned function is called. */
   open(token: string, task: WaitingTask): () => void {
     this.#waiting.set(token, task);
     return () => {
@@ -39,7 +39,7 @@ export class TaskTokens {
     };
   }
 
-  /** The ARN of the state machine whose execution waits for this token; undefined if none does. */
+  /** Returns the ARN of the state machine whose execution is waiting for this token, or undefined if there is none. */
   stateMachineOf(token: string): string | undefined {
     return this.#waiting.get(token)?.stateMachineArn;
   }
@@ -76,7 +76,7 @@ const readOutput = (output: string): Json => {
   }
 };
 
-/** A Wait state, on the sandbox's clock. Returns its input. */
+/** Runs a Wait state on the sandbox's clock. Returns its input. */
 export const runWait = async (state: State, { input, context, scope }: Visit): Promise<Json> => {
   const { Seconds, SecondsPath, Timestamp, TimestampPath, InputPath, OutputPath } = state;
   const Parameters = {
@@ -101,11 +101,11 @@ const waitMs = (fields: ReadonlyMap<string, Json>, now: number): number => {
   throw new StateFailure('States.Runtime', `The wait of ${JSON.stringify(seconds)} seconds is not a whole number.`);
 };
 
-/** Resolves after `ms` of the clock, or rejects with the signal's reason at once. */
+/** Resolves after `ms` on the clock, or rejects with the signal's reason as soon as it aborts. */
 export const pause = (clock: Clock, ms: number, signal: AbortSignal): Promise<void> =>
   orAbort(signal, (resolve) => clock.after(ms, () => resolve()));
 
-/** Settles as `promise` does, or rejects with the signal's reason, whichever is first. */
+/** Settles with `promise`, or rejects with the signal's reason if it aborts first. */
 export const until = <T>(promise: Promise<T>, signal: AbortSignal): Promise<T> =>
   orAbort<T>(signal, (resolve, reject) => {
     promise.then(resolve, reject);
@@ -113,8 +113,8 @@ export const until = <T>(promise: Promise<T>, signal: AbortSignal): Promise<T> =
   });
 
 /**
- * A promise that `begin` settles. If the signal aborts first, the promise rejects with the signal's reason, and the
- * function that `begin` returned is called.
+ * Creates a promise that `begin` settles. If the signal aborts first, the promise rejects with the signal's reason and
+ * the function that `begin` returned is called.
  */
 export const orAbort = <T>(
   signal: AbortSignal,

@@ -5,15 +5,15 @@ import aslValidator from 'asl-validator';
 import validator from 'asl-validator/package.json' with { type: 'json' };
 
 /**
- * Holds an empty file for each valid definition, named by its digest. The validator compiles its schemas again for
- * each definition, which would take a third of the start of every sandbox.
+ * Contains an empty file for each valid definition, named after its digest. The validator recompiles its schemas for
+ * each definition, which would otherwise account for a third of the sandbox's startup time.
  */
 const folder = join(import.meta.dirname, '../../.sandbox/valid-definitions');
 const valid = new Set<string>();
 
-/** What the schema of ASL finds wrong with a definition. Undefined if it is valid. */
+/** Validates a definition against the ASL schema. Returns the problems, or undefined if it is valid. */
 export const problemsOf = (text: string): string | undefined => {
-  // Regions differ only in their ARNs, which are not checked.
+  // Definitions only differ between Regions in their ARNs, which are not validated.
   const withoutArns = text.replace(/("(?:Resource|FunctionName|TopicArn)":\s*"arn:)[\w:.-]+"/g, '$1"');
   const file = join(folder, createHash('sha256').update(`${validator.version} ${withoutArns}`).digest('hex'));
   if (valid.has(file) || existsSync(file)) return undefined;
@@ -25,7 +25,7 @@ export const problemsOf = (text: string): string | undefined => {
     mkdirSync(folder, { recursive: true });
     writeFileSync(file, '');
   } catch {
-    // In a read-only installation, each process validates for itself.
+    // In a read-only installation, each process repeats the validation.
   }
   return undefined;
 };

@@ -8,7 +8,7 @@ export interface Where {
   readonly account: string;
 }
 
-/** Calls an operation directly, without HTTP and with every permission. Input and output have the SDK's shapes. */
+/** Calls an operation directly, bypassing HTTP and IAM. Input and output have the SDK's shapes. */
 export const administratorCall = async (
   service: Service,
   operation: string,
@@ -30,8 +30,8 @@ export const administratorCall = async (
 };
 
 /**
- * Finds a deployed resource of a Region by its physical name, or by the id of its construct in the CDK app. That id is
- * the last part of the logical id, before the eight characters that the CDK appends.
+ * Finds a deployed resource in a Region by physical name or CDK construct id. The construct id is the last part of the
+ * logical id, before the eight-character hash that the CDK appends.
  */
 export const findDeployed = (
   stacks: readonly DeployedStack[],
@@ -45,16 +45,16 @@ export const findDeployed = (
   const exact = named.length > 0 ? named : there.filter(({ logicalId }) => constructOf(logicalId).endsWith(plain));
   const shortest = exact.toSorted((a, b) => a.logicalId.length - b.logicalId.length)[0];
   if (shortest) return shortest;
-  throw new RangeError(`no ${type} called ${name} in ${region}; there are ${there.map(({ ref }) => ref).join(', ')}`);
+  throw new RangeError(`no ${type} named ${name} in ${region}; there are ${there.map(({ ref }) => ref).join(', ')}`);
 };
 
 const constructOf = (logicalId: string): string => logicalId.replace(/[0-9A-F]{8}$/, '');
 
-/** Credentials of roles. The front recognises a caller by the access key that signed the request. */
+/** Issues role credentials. The front end identifies a caller by the access key that signed the request. */
 export class Credentials {
   readonly byAccessKey = new Map<string, Principal>();
 
-  /** Lambda names the session of a role after the function, which tells apart functions that share a role. */
+  /** Lambda uses the function name as the role session name, which distinguishes functions that share a role. */
   readonly of = (roleArn: string, session: string): RoleCredentials => {
     const digest = createHash('sha256').update(`${roleArn}/${session}`).digest('hex').toUpperCase();
     const accessKeyId = `ASIA${digest.slice(0, 16)}`;

@@ -11,8 +11,9 @@ import { exportedAssembly } from './exported-assembly.ts';
 import { SandboxError } from './options.ts';
 
 /**
- * The directory of a configuration's cloud assembly. Only that of failover.config.ts is kept; any other is removed when
- * the process ends. With `exported`, it holds what `gdf export` wrote into that folder. Throws `SandboxError`.
+ * Returns the directory of a configuration's cloud assembly. Only the assembly for failover.config.ts is kept; any
+ * other is removed when the process exits. With `exported`, the assembly is built from the output of `gdf export` in
+ * that folder. Throws `SandboxError`.
  */
 export const assemblyOf = async (config: Config, exported?: string): Promise<string> => {
   if (exported !== undefined) return exportedAssembly(exported, config);
@@ -20,12 +21,12 @@ export const assemblyOf = async (config: Config, exported?: string): Promise<str
   return synthesiseApart(config);
 };
 
-/** In a process of its own: the CDK holds its thread for many seconds, and Ctrl-C would have to wait. */
+/** Uses a separate process, because the CDK blocks its thread for many seconds, which would delay Ctrl-C. */
 const synthesiseApart = async (config: Config): Promise<string> => {
   const folder = temporaryAssembly();
   const child = spawn(process.execPath, [fileURLToPath(new URL('./synthesiser.ts', import.meta.url)), folder]);
   const end = (): void => void child.kill('SIGKILL');
-  // Before the folder is removed.
+  // Must run before the folder is removed.
   process.prependOnceListener('exit', end);
   child.stdin.on('error', () => {}).end(JSON.stringify(config));
   const [why, log, [status, signal]] = await Promise.all([
@@ -35,5 +36,5 @@ const synthesiseApart = async (config: Config): Promise<string> => {
   ]);
   process.off('exit', end);
   if (status === 0) return folder;
-  throw status === 2 ? new SandboxError(why) : new Error(`the CDK ended with ${signal ?? `status ${status}`}\n${log}`);
+  throw status === 2 ? new SandboxError(why) : new Error(`the CDK exited with ${signal ?? `status ${status}`}\n${log}`);
 };

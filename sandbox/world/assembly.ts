@@ -17,7 +17,7 @@ const inputs = [
   'state-machines/**/*',
 ];
 
-/** In the assembly's own directory, so that whoever deletes the assembly deletes this file too. */
+/** Stored in the assembly directory, so that it is deleted together with the assembly. */
 const digestFile = 'inputs.sha256';
 
 interface AssemblyOptions {
@@ -25,21 +25,18 @@ interface AssemblyOptions {
   readonly root?: string;
   /** @default cdk.out */
   readonly directory?: string;
-  /** Runs the CDK. Resolves with its exit status and everything it printed. @default `cdk synth --quiet` */
+  /** Runs the CDK. Resolves with its exit status and output. @default `cdk synth --quiet` */
   readonly synth?: (directory: string) => Promise<{ readonly status: number; readonly output: string }>;
-  /** How many times to wait half a second for another process that synthesises here. @default 120 */
+  /** The number of half-second waits for another process that is synthesising into the same directory. @default 120 */
   readonly patience?: number;
 }
 
-/**
- * The CDK's message if another CDK process uses the directory. That process may be writing the very assembly needed
- * here.
- */
+/** The CDK's message when another CDK process is using the directory. That process may be writing the same assembly. */
 const anotherCdk = /Another CLI .* is currently/;
 
 /**
- * Synthesises the assembly again if it is missing, or if any of its inputs has changed. Returns its directory, and
- * whether it was synthesised again. Throws `SandboxError` with the CDK's own output if that fails.
+ * Re-synthesises the assembly if it is missing or any of its inputs has changed. Returns its directory and whether it
+ * was synthesised. Throws `SandboxError` with the CDK's output on failure.
  */
 export const freshAssembly = async (
   options: AssemblyOptions = {},
@@ -74,7 +71,10 @@ const filesOf = (root: string) =>
     .sort()
     .map((file) => ({ file: file.slice(root.length), content: readFileSync(file) }));
 
-/** An environment in which the CDK sends no telemetry, and finds no credentials whose account it would ask AWS for. */
+/**
+ * An environment that disables CDK telemetry and hides credentials, so that the CDK does not look up the account in
+ * AWS.
+ */
 const offline = (): NodeJS.ProcessEnv => ({
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(AWS|AMAZON)_/.test(name))),
   AWS_CONFIG_FILE: devNull,
@@ -88,7 +88,8 @@ const cdkSynth =
   (directory) =>
     new Promise((resolve, reject) => {
       const args = ['synth', '--quiet', '--no-notices', '--output', directory];
-      // cdk.json calls `node`, which must be the one that runs this: the machine's own may not read TypeScript.
+      // cdk.json calls `node`, which must be the binary that is running this process. The system's Node may not support
+      // TypeScript.
       const env = { ...offline(), PATH: `${dirname(process.execPath)}${delimiter}${process.env.PATH}` };
       const cdk = spawn(join(root, 'node_modules/.bin/cdk'), args, {
         cwd: root,

@@ -2,7 +2,7 @@ import type { CacheAccess } from '../../cli/aws/sandbox.ts';
 import type { Dns } from '../dns.ts';
 import type { DatastoreServers } from './redis-of-world.ts';
 
-/** What a program outside the sandbox needs to reach the caches of a datastore by their names. */
+/** Returns the details that an external program needs to connect to a datastore's caches by name. */
 export const cacheAccessOf = ({ clientOptions, names }: DatastoreServers, { host, port }: Dns): CacheAccess => ({
   nameserver: `${host}:${port}`,
   addresses: Object.fromEntries(names()),

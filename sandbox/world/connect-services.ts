@@ -13,7 +13,7 @@ import type { WorldOptions } from './options.ts';
 import type { WorldRedis } from './redis-of-world.ts';
 import { createServices, type Services } from './services.ts';
 
-/** What every part of a world uses. */
+/** The dependencies shared by every part of a world. */
 export interface Base {
   readonly options: WorldOptions;
   readonly config: Config;
@@ -26,8 +26,8 @@ export interface Base {
 }
 
 /**
- * Each datastore has its own functions and runs, and each backed-up cache a `TouchCache` in two Regions. With too few
- * workers nearly every call is a cold start, and steps time out.
+ * Each datastore has its own functions and runs, and each backed-up cache has a `TouchCache` in two Regions. With too
+ * few workers, almost every call is a cold start and steps time out.
  */
 const workersFor = ({ datastores, backups = {} }: Config): number => {
   const further = (named: object): number => Math.max(0, Object.keys(named).length - 1);
@@ -35,7 +35,8 @@ const workersFor = ({ datastores, backups = {} }: Config): number => {
 };
 
 /**
- * Creates functions, services and names, which depend on each other. What does not exist yet is passed as a function.
+ * Creates the functions, services and DNS resolvers, which depend on each other. Anything that does not exist yet is
+ * passed as a function.
  */
 export const connectServices = (base: Base & { redis: WorldRedis; endpoint: () => string }) => {
   const { clock, history, network, account, redis, endpoint, options } = base;
@@ -43,7 +44,7 @@ export const connectServices = (base: Base & { redis: WorldRedis; endpoint: () =
   const credentials = new Credentials();
   const published = () => services.route53.published();
   const names = redis.names;
-  // A private zone is answered only in the VPC.
+  // Private zones only resolve inside the VPC.
   const inVpc = createResolver({ zones: published, names });
   const outsideVpc = createResolver({ zones: () => published().filter((zone) => !zone.private), names });
   const retries = options.delays?.lambdaRetriesMs;
@@ -69,14 +70,14 @@ export const connectServices = (base: Base & { redis: WorldRedis; endpoint: () =
   return { services, lambda, credentials, dns: { zones: published, names } };
 };
 
-/** Deletes the stacks and deploys them again, as an administrator does. */
+/** Deletes and redeploys the stacks, as an administrator would. */
 export interface Orchestrator {
   /**
-   * Deletes what acts: functions, state machines, schedules, queues, rules and alarms. The journal is retained, and the
-   * parameters do not belong to the stacks.
+   * Deletes the active resources: functions, state machines, schedules, queues, rules and alarms. The journal is
+   * retained, and the parameters are not part of the stacks.
    */
   readonly remove: () => Promise<void>;
-  /** Deploys the same assembly again. */
+  /** Redeploys the same assembly. */
   readonly putBack: () => Promise<void>;
 }
 
@@ -108,7 +109,8 @@ const removeStack = async (
   for (const { attributes } of ofType('AWS::Scheduler::Schedule')) services.schedules.remove(attributes?.Arn ?? '');
   for (const { attributes } of ofType('AWS::SQS::Queue')) services.sqs.removeQueue(attributes?.Arn ?? '');
   for (const { attributes } of ofType('AWS::Events::Rule')) services.events.removeRule(attributes?.Arn ?? '');
-  // CloudWatch deletes only one composite per call, and no alarm while a composite reads it.
+  // CloudWatch only deletes one composite alarm per call, and does not delete an alarm that a composite alarm refers
+  // to.
   for (const { ref } of ofType('AWS::CloudWatch::CompositeAlarm')) await remove([ref]);
   await remove(ofType('AWS::CloudWatch::Alarm').map(({ ref }) => ref));
   for (const { ref } of ofType('AWS::StepFunctions::StateMachine')) services.states.deleteStateMachine(ref);

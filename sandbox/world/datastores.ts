@@ -13,7 +13,7 @@ import { loginOf, plannedSecrets, plannedUsers } from './logins.ts';
 import type { WorldRedis } from './redis-of-world.ts';
 import type { Services } from './services.ts';
 
-/** One datastore of the configuration, as it is when the world starts. */
+/** The initial state of a configured datastore. */
 export interface PlannedDatastore {
   readonly name: string;
   readonly globalReplicationGroupId: string;
@@ -30,13 +30,13 @@ export interface PlannedDatastore {
 /** One cluster in one Region. */
 export type PlannedCache = Omit<PlannedDatastore, 'globalReplicationGroupId'>;
 
-/** Every Region of the configuration, in the order of their loopback addresses: members, witness, then any other. */
+/** Lists all configured Regions in loopback address order: the members, the witness, then any others. */
 export const regionsOf = ({ regions, witness, datastores }: Config): readonly string[] => {
   const alarmed = Object.values(datastores).flatMap(({ clientAlarms }) => clientAlarms.map(({ region }) => region));
   return [...new Set([...regions, ...(witness === undefined ? [] : [witness]), ...alarmed])];
 };
 
-/** The datastores of the configuration. The primary is the member in the Region whose prefix the global id has. */
+/** Lists the configured datastores. The primary is the member whose Region matches the prefix of the global id. */
 export const plannedDatastores = ({ regions, datastores }: Config): readonly PlannedDatastore[] =>
   Object.entries(datastores).map(([name, datastore]) => {
     const clusters = regions.flatMap((region) => {
@@ -51,7 +51,7 @@ export const plannedDatastores = ({ regions, datastores }: Config): readonly Pla
     return { name, globalReplicationGroupId, primary, secondaries, clusterMode, ...protectionOf(access) };
   });
 
-/** Caches that are backed up and belong to no Global Datastore, each in its home Region. */
+/** Lists the backed-up caches that are not part of a Global Datastore, each in its home Region. */
 export const plannedCaches = (config: Config): readonly PlannedCache[] => {
   const members = plannedDatastores(config).flatMap(({ primary, secondaries }) => [primary, ...secondaries]);
   return Object.entries(config.backups ?? {}).flatMap(
@@ -63,7 +63,10 @@ export const plannedCaches = (config: Config): readonly PlannedCache[] => {
   );
 };
 
-/** How ElastiCache shows a cache at first. A serverless cache has limits, and a user group in place of an AUTH token. */
+/**
+ * Builds a cache's initial ElastiCache spec. A serverless cache has usage limits, and a user group instead of an AUTH
+ * token.
+ */
 export const specOf = (
   config: Config,
   { name, primary, kind, clusterMode, tls, authToken }: PlannedCache,
@@ -82,7 +85,7 @@ const protectionOf = (access: Access) => ({
   login: loginOf(access),
 });
 
-/** The hosted zones that the configuration names. A zone's own name is the longest that lies above all its names. */
+/** Lists the configured hosted zones. Each zone is named after the longest parent domain that all its names share. */
 export const plannedZones = ({ datastores, backups = {} }: Config) => {
   const configured = [...Object.values(datastores), ...Object.values(backups)].flatMap(({ dns }) =>
     dns === 'none' ? [] : [dns],
@@ -99,8 +102,8 @@ const domainAbove = (name: string, hosts: readonly string[]): string => {
 };
 
 /**
- * The alarms that the configuration expects the application to have. The sandbox creates them in place of the
- * application. Any error that a client counts within ten seconds raises them.
+ * Lists the client alarms that the configuration expects. The sandbox creates them on the application's behalf. They
+ * fire on any client error within a ten-second period.
  */
 export const plannedClientAlarms = ({ datastores }: Config) =>
   Object.entries(datastores).flatMap(([datastore, { clientAlarms }]) =>
@@ -108,7 +111,7 @@ export const plannedClientAlarms = ({ datastores }: Config) =>
       region,
       input: {
         AlarmName: name,
-        AlarmDescription: 'Clients of the datastore fail. Made by the sandbox in the place of an application.',
+        AlarmDescription: 'Clients of the datastore are failing. Created by the sandbox on behalf of an application.',
         ...clientErrors(datastore),
         Statistic: 'Sum',
         Period: 10,
@@ -120,7 +123,7 @@ export const plannedClientAlarms = ({ datastores }: Config) =>
     })),
   );
 
-/** The metric in which the sandbox's clients count their errors, in the Region of the client alarm. */
+/** The metric that the sandbox's clients publish their error counts to, in the client alarm's Region. */
 export const clientErrors = (datastore: string) => ({
   Namespace: 'Application',
   MetricName: 'ClientErrors',
@@ -128,25 +131,25 @@ export const clientErrors = (datastore: string) => ({
 });
 
 /**
- * A port may be taken on one loopback address only. These are 127.0.0.1, and the first endpoint and the first node of
- * each of three Regions. Binding 0.0.0.0 would try all addresses at once, but open the port to the network.
+ * A port can be in use on just one loopback address, so this lists 127.0.0.1 plus the first endpoint and first node in
+ * each of three Regions. Binding 0.0.0.0 would test all addresses together, but would expose the port to the network.
  */
 const usualAddresses = ['127.0.0.1', ...[1, 2, 3].flatMap((region) => [`127.0.${region}.1`, `127.0.${region}.11`])];
 
-/** An address that this system lacks, as macOS does without an alias, is nobody's. */
+/** An address that does not exist on this system, as on macOS without an alias, counts as free. */
 const isTakenAt = (host: string, port: number): Promise<boolean> =>
   new Promise((resolve) => {
     const server = createServer().once('error', (error) => resolve(Object(error).code !== 'EADDRNOTAVAIL'));
     server.listen({ host, port }, () => server.close(() => resolve(false)));
   });
 
-/** Ports are handed out in turn, so that two callers that have not bound theirs yet get different ones. */
+/** Ports are allocated sequentially, so that two callers that have not bound their ports yet get different ones. */
 let nextPort: number = Math.floor(Math.random() * 1000);
 
 /**
- * A TCP port that was free a moment ago. It is below the range that systems use for outgoing connections, because a
- * lost Region gives up its port and later needs the same port again. Processes that run side by side choose from
- * different thousands, so none takes the port of another one's lost Region.
+ * Returns a TCP port that was free a moment ago. It is below the ephemeral port range, because a lost Region releases
+ * its port and needs it again later. Concurrent processes use different blocks of a thousand ports, so that one does
+ * not take the port of another's lost Region.
  */
 export const freePort = async (): Promise<number> => {
   const port = 10_240 + (process.pid % 22) * 1000 + (nextPort++ % 1000);
@@ -154,7 +157,10 @@ export const freePort = async (): Promise<number> => {
   return taken.includes(true) ? freePort() : port;
 };
 
-/** Creates what exists before the deployment: caches, secrets, zones, and the application's own services and alarms. */
+/**
+ * Creates the resources that exist before deployment: caches, secrets, zones, and the application's services and
+ * alarms.
+ */
 export const populate = async (
   services: Services,
   { config, account, datastores, redis }: Base & { redis: WorldRedis },

@@ -23,8 +23,9 @@ interface Delivery {
 }
 
 /**
- * Invokes functions for AWS services in their own name: asynchronously, and only if the function's resource policy lets
- * that service invoke it for that source. A refusal is recorded, but nobody is told, as in AWS.
+ * Invokes functions on behalf of AWS services. Invocations are asynchronous, and only happen if the function's resource
+ * policy allows that service and source. As in AWS, a denied invocation fails silently; it is only recorded in the
+ * history.
  */
 export const deliveries = ({ lambda, permissions, history, account }: Dependencies) => {
   const deliver = async ({ region, functionArn, principal, sourceArn, event }: Delivery): Promise<void> => {
@@ -60,7 +61,7 @@ interface RoleInvocation {
   readonly roleArn: string;
   readonly payload: string;
   readonly invocationType: 'RequestResponse' | 'Event';
-  /** Session name of the assumed role, as access-denied messages show it. */
+  /** The session name of the assumed role, as shown in access-denied messages. */
   readonly session: string;
 }
 
@@ -72,8 +73,8 @@ interface RoleDependencies {
 }
 
 /**
- * Invokes a function as a role that an AWS service assumed (Step Functions, Scheduler). The role's policies must grant
- * `lambda:InvokeFunction` on the function. Throws `AwsError` if IAM or Lambda refuses.
+ * Invokes a function with a role that an AWS service has assumed (Step Functions, Scheduler). The role's policies must
+ * allow `lambda:InvokeFunction` on the function. Throws `AwsError` if IAM or Lambda rejects the call.
  */
 export const roleInvoke =
   ({ lambda, authorize, history, account }: RoleDependencies) =>
@@ -122,8 +123,8 @@ export interface DeliveryQuality {
 }
 
 /**
- * Makes AWS's own services deliver events less reliably. Normally they deliver at least once; here `quality` adds
- * losses, duplicates and delays.
+ * Makes event delivery from AWS services less reliable. Delivery is normally at least once; `quality` adds losses,
+ * duplicates and delays.
  */
 export const deliveringLambda = (
   lambda: LambdaRuntime,

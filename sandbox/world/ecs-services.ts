@@ -4,18 +4,18 @@ import { servicesIn } from '../../functions/contract/protected-caches.ts';
 import type { ServiceRef, ServiceSettings } from '../aws/services/ecs/model.ts';
 import { hasClusterMode } from './layouts.ts';
 
-/** A service that the configuration lists, as its owner would have set it up. */
+/** A configured service, set up as its owner would have done. */
 export interface PlannedService extends ServiceRef, Pick<ServiceSettings, 'secrets'> {
   /** The datastores and caches that list the service. */
   readonly caches: readonly string[];
 }
 
-/** The variable in which a task finds the host of a cache: `SESSIONS_HOST`. */
+/** Returns the environment variable that contains a cache's host, such as `SESSIONS_HOST`. */
 export const hostVariable = (cache: string): string => `${prefixOf(cache)}_HOST`;
 
 const prefixOf = (cache: string): string => cache.toUpperCase().replaceAll('-', '_');
 
-/** `clusterEnabled`: every cache of the world has cluster mode, whatever its configuration says. */
+/** With `clusterEnabled`, every cache has cluster mode enabled regardless of its configuration. */
 export const plannedServices = (
   config: Config,
   { clusterEnabled }: { readonly clusterEnabled?: boolean | undefined } = {},

@@ -7,13 +7,13 @@ import type { Config } from '../../functions/contract/config.ts';
 import { temporaryAssembly } from '../../infra/synthesise.ts';
 import { SandboxError } from './options.ts';
 
-/** Puts the templates and the unzipped functions of an export into a cloud assembly, unchanged. Throws `SandboxError`. */
+/** Builds a cloud assembly from an export's unmodified templates and unzipped functions. Throws `SandboxError`. */
 export const exportedAssembly = (folder: string, config: Config): string => {
   const index = readIndex(folder);
-  if (!index) throw new SandboxError(`${folder} has no valid ${indexFile}: name a folder that gdf export wrote`);
+  if (!index) throw new SandboxError(`${folder} has no valid ${indexFile}: specify a folder that gdf export created`);
   if (!isDeepStrictEqual(index.configuration, JSON.parse(JSON.stringify(config))))
     throw new SandboxError(
-      `${folder} was exported from another configuration than the sandbox plays: export again, or name that one with --config. An export cannot be played with --tls, or with a takeover.endpoint in AWS`,
+      `${folder} was exported from a different configuration than the sandbox is using: export again, or specify that configuration with --config. An export cannot be used with --tls, or with a takeover.endpoint in AWS`,
     );
   const read = (file: string): Buffer => {
     if (existsSync(path.join(folder, file))) return readFileSync(path.join(folder, file));

@@ -5,8 +5,8 @@ import { SandboxError } from './options.ts';
 import type { World } from './world.ts';
 
 /**
- * Makes the backup with which a deployment begins in AWS, so that people can restore at once. The deployed functions
- * make it, without the waits of their workflow and without AWS's delays. It has arrived when this resolves.
+ * Takes the initial backup that a deployment takes in AWS, so that users can restore immediately. It uses the deployed
+ * functions, but skips the workflow's waits and the simulated delays. Resolves once the backup has been replicated.
  */
 export const makeFirstBackups = async (world: World): Promise<void> => {
   const { elasticache, s3 } = world.services;
@@ -25,14 +25,15 @@ export const makeFirstBackups = async (world: World): Promise<void> => {
   }
 };
 
-/** Returns the key of the manifest. Undefined if the other Region is responsible. */
+/** Returns the manifest key, or undefined if the other Region is responsible for the backup. */
 const backUp = async (world: World, { cache, home }: { cache: string; home: string }): Promise<string | undefined> => {
   const call = async (name: string, input: unknown): Promise<Readonly<Record<string, unknown>>> => {
     const { payload, functionError } = await world.invoke(home, name, input);
     if (functionError) throw new SandboxError(`${cache} could not be backed up: ${Object(payload).errorMessage}`);
     return Object(payload);
   };
-  // A minute ago: a backup is named by its minute, and one that people start now needs another name.
+  // Backdated by a minute, because backups are named by the minute and a backup that the user starts next needs a
+  // different name.
   const startedAt = new Date(world.clock.now() - 60_000).toISOString();
   const id = `arn:aws:states:${home}:${world.account}:execution:${namesIn(world.config).machine(names.backup)}:first`;
   const backup = await call('OpenBackup', { request: { cache }, execution: { id, name: 'first', startedAt } });
@@ -41,14 +42,14 @@ const backUp = async (world: World, { cache, home }: { cache: string; home: stri
   while (!(await isOver('TakeSnapshot'))) await wait(20);
   while (!(await isOver('ExportSnapshot'))) {
     await wait(20);
-    // The export of a serverless cache counts as over only a minute after its last file.
+    // A serverless export only counts as complete one minute after its last file.
     world.services.s3.backdate({ bucket: namesIn(world.config).backupBucket(home), key: String(backup.name) }, 60_000);
   }
   await call('WriteManifest', { state: { backup } });
   return `${backup.name}.json`;
 };
 
-/** Waits until S3 has copied a manifest to the other Region. */
+/** Waits until S3 has replicated a manifest to the other Region. */
 export const untilCopied = async (
   { services, config }: World,
   { manifest, region }: { readonly manifest: string; readonly region: string },

@@ -5,8 +5,8 @@ import type { Entry } from '../history.ts';
 import type { World } from './world.ts';
 
 /**
- * Counts one check of `Probe` for the last minute, as if the deployment were older. Without it the alarm `probe-ran`
- * pages before the first check, as it may after a deployment in AWS.
+ * Publishes one `Probe` check for the previous minute, as if the deployment were older. Otherwise the `probe-ran` alarm
+ * pages before the first check, as it can after a deployment in AWS.
  */
 export const countFirstChecks = async ({
   config,
@@ -25,8 +25,8 @@ export const countFirstChecks = async ({
 };
 
 /**
- * Runs `WatchCaches` ahead of its schedule. In the first round home publishes, and in the second each Region knows of
- * the other. So people can kill a cache, and restore it under its spare id, at once.
+ * Runs `WatchCaches` ahead of its schedule. The home Region publishes in the first round, and each Region detects the
+ * other in the second. Users can then kill a cache and restore it under its spare id immediately.
  */
 export const watchCachesFirst = async ({ config, invoke }: World): Promise<void> => {
   const caches = Object.values(config.backups ?? {});
@@ -34,12 +34,12 @@ export const watchCachesFirst = async ({ config, invoke }: World): Promise<void>
   for (const region of [...regions, ...regions]) await invoke(region, 'WatchCaches');
 };
 
-/** A configuration that never gets so far starts all the same, and its pages say why. */
+/** If a configuration never reaches that state, the sandbox starts anyway and its pages explain why. */
 const mostRounds = 20;
 
 /**
- * Runs `Reconcile` and `Probe` ahead of their schedules, until each endpoint is published and each secondary has seen
- * data arrive. An outage before that would be one of a deployment that has never worked.
+ * Runs `Reconcile` and `Probe` ahead of their schedules, until every endpoint is published and every secondary has
+ * received data. An earlier outage would hit a deployment that has never worked.
  */
 export const makeFirstChecks = async (world: World): Promise<void> => {
   const { datastores, history, ssm } = world;
@@ -65,14 +65,17 @@ interface Member {
 
 const regionsOf = (members: readonly Member[]): ReadonlySet<string> => new Set(members.map(({ region }) => region));
 
-/** Whether `Probe` has seen the heartbeat move on every shard. Before that it cannot notice that data stops. */
+/**
+ * Whether `Probe` has seen the heartbeat advance on every shard. Until then, it cannot detect that replication has
+ * stopped.
+ */
 export const knowsHeartbeat = (entries: readonly Entry[], { datastore, region }: Member): boolean => {
   const written = entries.findLast((entry) => entry.region === region && memoryOf(entry, datastore) !== undefined);
   const shards = written && memoryOf(written, datastore);
   return shards !== undefined && shards.length > 0 && shards.every((shard) => 'heartbeatMovedAt' in Object(shard));
 };
 
-/** The shards in `Probe`'s memory of a datastore, if the entry is a write of it to the journal. */
+/** Returns the shards in `Probe`'s stored state for a datastore, if the entry is a journal write of that state. */
 const memoryOf = ({ name, detail }: Entry, datastore: string): readonly unknown[] | undefined => {
   const item = Object(detail?.after);
   const isMemory = name === 'dynamodb:PutItem' && item.item === 'probe' && item.datastore === datastore;

@@ -3,7 +3,7 @@ import type { Access, Config } from '../../functions/contract/config.ts';
 import type { ClusterRef } from '../aws/services/elasticache.ts';
 import type { Login } from '../redis.ts';
 
-/** The password of every cache that has a login. The sandbox never sees a real secret. */
+/** The password of every cache with authentication enabled. The sandbox never uses a real secret. */
 export const cachePassword = 'sandbox-auth-token';
 
 export const loginOf = ({ auth }: Access): Login | undefined =>
@@ -11,23 +11,25 @@ export const loginOf = ({ auth }: Access): Login | undefined =>
     ? undefined
     : { password: cachePassword, ...('iam' in auth && { iamUser: auth.iam.user.toLowerCase() }) };
 
-/** The name of the cache under `backups` that a cluster belongs to. */
+/** Returns the name of the cache under `backups` that a cluster belongs to. */
 export const cacheOf = (config: Config, { region, id }: ClusterRef): string | undefined =>
   Object.entries(config.backups ?? {}).find(([name, each]) =>
     [...idsIn(each, region), testClusterOf(config, name)].includes(id),
   )?.[0];
 
-/** The login of a cluster that is restored with a user group: the users are those of the cache at home. */
+/**
+ * Returns the credentials for a cluster that is restored with a user group. It has the same users as the source cache.
+ */
 export const loginByUserGroup = (config: Config, cluster: ClusterRef): Login | undefined => {
   const cache = config.backups?.[cacheOf(config, cluster) ?? ''];
   return cache?.restore[cluster.region]?.userGroups && loginOf(cache.access);
 };
 
-/** The users that the configuration names for IAM authentication of backed-up caches. */
+/** Lists the IAM users that are configured for backed-up caches. */
 export const plannedUsers = ({ backups = {} }: Config): readonly string[] =>
   Object.values(backups).flatMap(({ access }) => loginOf(access)?.iamUser ?? []);
 
-/** The secrets that the configuration names. Each holds the password of the caches. */
+/** Lists the secrets that the configuration refers to. Each one contains the cache password. */
 export const plannedSecrets = ({ datastores, backups = {} }: Config) =>
   [...Object.values(datastores), ...Object.values(backups)]
     .flatMap(({ access: { auth } }) => (auth !== 'none' && 'secret' in auth ? Object.entries(auth.secret) : []))

@@ -6,54 +6,62 @@ import type { Route53Delays } from '../aws/services/route53.ts';
 import type { S3Delays } from '../aws/services/s3.ts';
 import type { WorldRedis } from './redis-of-world.ts';
 
-/** How long the simulated AWS takes. Missing members have the default of their service. */
+/** The simulated AWS delays. Omitted members use the service's defaults. */
 export interface WorldDelays {
   readonly elasticache?: Partial<Delays>;
   readonly cloudwatch?: Partial<CloudwatchDelays>;
   readonly route53?: Partial<Route53Delays>;
   readonly ecs?: Partial<EcsDelays>;
   readonly s3?: Partial<S3Delays>;
-  /** Pauses between the attempts of an asynchronous invocation. */
+  /** The delays between the attempts of an asynchronous invocation. */
   readonly lambdaRetriesMs?: readonly number[];
 }
 
 export interface WorldOptions {
   /** The cloud assembly to deploy. @default cdk.out */
   readonly assembly?: string;
-  /** Decides Regions, account, datastores and zones. @default failover.config.ts */
+  /** Determines the Regions, account, datastores and zones. @default failover.config.ts */
   readonly config?: Config;
-  /** The hash by which gdf recognises the file that `config` was made from. @default that of `config` */
+  /** The hash that gdf uses to recognise the file that `config` was derived from. @default the hash of `config` */
   readonly written?: string | undefined;
-  /** Port of the AWS endpoint. @default 0, any free one */
+  /** The port of the AWS endpoint. @default 0 (any free port) */
   readonly port?: number;
   /**
-   * Port of the first datastore's endpoints, on every loopback address. A second datastore has the next port. @default
-   * 0
+   * The port of the first datastore's endpoints, on every loopback address. A second datastore uses the next port.
+   * @default 0
    */
   readonly redisPort?: number;
   /** @default 0 */
   readonly dnsPort?: number;
-  /** Servers that the caller started, and stops. @default the sandbox starts its own */
+  /** Servers that the caller starts and stops. @default the sandbox starts its own */
   readonly redis?: WorldRedis;
   readonly delays?: WorldDelays;
   readonly behaviour?: Partial<Behaviour>;
-  /** Whether schedules fire after the deployment: once, repeatedly, or only by `fire`. @default once */
+  /** Whether schedules fire once after deployment, repeatedly, or only through `fire`. @default once */
   readonly schedules?: 'once' | 'running' | 'never';
-  /** Whether the caller runs `makeFirstBackups`. Then the backup schedules first fire one period later. @default false */
+  /**
+   * Whether the caller runs `makeFirstBackups`. If so, the backup schedules first fire one period later. @default false
+   */
   readonly makesFirstBackups?: boolean;
-  /** Whether alarms are evaluated at AWS's cadence, or only by `evaluateAlarms`. @default by `evaluateAlarms` */
+  /**
+   * Whether alarms are evaluated at the same intervals as in AWS, or only through `evaluateAlarms`. @default only
+   * through `evaluateAlarms`
+   */
   readonly alarms?: 'running' | 'asked';
-  /** The most warm workers of Lambda. Fewer save memory, more save cold starts. @default 8, more for more caches */
+  /**
+   * The maximum number of warm Lambda workers. Fewer workers use less memory, and more avoid cold starts. @default 8,
+   * scaled up for additional caches
+   */
   readonly maxWorkers?: number;
-  /** Called as each step of the start begins, with words for people. */
+  /** Called with a description at the beginning of each startup step. */
   readonly onStep?: (step: string) => void;
-  /** Seed of all random choices. @default 1 */
+  /** The seed for all random choices. @default 1 */
   readonly seed?: number;
 }
 
 /**
- * Route 53: "generally within 60 seconds"; the API takes one batch at a time.
- * AWS names no time for a health check: one interval of 30 s is a guess.
+ * Route 53 propagates changes "generally within 60 seconds", and its API accepts one batch at a time. AWS does not
+ * document a delay for health checks, so one 30 s interval is an estimate.
  */
 export const usualRoute53Delays: Required<Route53Delays> = { apply: 200, insync: 10_000, healthCheck: 30_000 };
 
@@ -67,7 +75,7 @@ export const noWorldDelays: WorldDelays = {
   lambdaRetriesMs: [0, 0],
 };
 
-/** mulberry32: numbers in [0, 1) that a seed repeats. */
+/** mulberry32: a seeded generator of numbers in [0, 1). */
 export const seededRandom = (seed: number): (() => number) => {
   let state = seed >>> 0;
   return () => {
@@ -78,12 +86,14 @@ export const seededRandom = (seed: number): (() => number) => {
   };
 };
 
-/** The sandbox cannot do what was asked. The message is one line that says where, and what to do. */
+/**
+ * The sandbox cannot fulfil a request. The message is a single line that explains where the problem is and what to do.
+ */
 export class SandboxError extends Error {
   override readonly name = 'SandboxError';
 }
 
-/** Steps that undo something, run newest first. Each step runs, even if others failed. */
+/** Cleanup steps that run in reverse order. Every step runs, even if others fail. */
 export class Cleanup {
   readonly #steps: (() => unknown)[] = [];
 
@@ -91,7 +101,7 @@ export class Cleanup {
     this.#steps.push(step);
   }
 
-  /** Undoes everything once; a second call does nothing. Rejects with the first failure, after the last step. */
+  /** Runs each step once, so a second call does nothing. After the last step, rejects with the first failure. */
   async run(): Promise<void> {
     const failures: unknown[] = [];
     for (let step = this.#steps.pop(); step; step = this.#steps.pop())

@@ -25,11 +25,17 @@ export interface DatastoreServers extends RedisServers {
 
 /** The servers of all datastores. */
 export interface WorldRedis extends Backing {
-  /** By the datastore's name in the configuration. */
+  /** Keyed by the datastore's name in the configuration. */
   readonly of: ReadonlyMap<string, DatastoreServers>;
-  /** The servers of a cluster, also of a restored one. Undefined before it is created and after it is deleted. */
+  /**
+   * Returns a cluster's servers, including those of a restored cluster. Undefined before it is created and after it is
+   * deleted.
+   */
   readonly serversOf: (cluster: ClusterRef) => DatastoreServers | undefined;
-  /** What ElastiCache reports of the datastores' members. @default what the configuration says, at the port of its servers */
+  /**
+   * The layout that ElastiCache reports for the datastores' members. @default the configured layout, with the servers'
+   * port
+   */
   readonly layout?: Pick<ClusterSpec, 'clusterEnabled' | 'shards' | 'nodesPerShard' | 'port'>;
   readonly names: () => Map<string, string>;
   readonly addressFor: (from: Place, host: string, port: number) => Address | undefined;
@@ -46,7 +52,7 @@ export const noRedis: WorldRedis = {
   clientOptionsAt: () => ({}),
 };
 
-/** Data that users stored earlier, because an empty cache would be no valid target of a failover. Each shard gets some. */
+/** Seed data, because an empty cache is not a valid failover target. Every shard gets some keys. */
 const sessions = { 'session:ada': 'signed in', 'session:grace': 'signed in', 'session:edsger': 'signed in' };
 
 interface Request {
@@ -54,22 +60,19 @@ interface Request {
     readonly tls?: boolean;
     readonly clusterMode?: boolean;
   })[];
-  /** The login of a cluster that is created without an AUTH token. @default none */
+  /** Returns the credentials for a cluster that is created without an AUTH token. @default none */
   readonly loginOfUsers?: (cluster: ClusterRef) => Login | undefined;
-  /** The name of the cache that a cluster belongs to. A restored serverless cache gets the port of that cache. */
+  /** Returns the name of the cache that a cluster belongs to. A restored serverless cache uses that cache's port. */
   readonly cacheOf?: (cluster: ClusterRef) => string | undefined;
   readonly network: Network;
-  /** Port of the first datastore. 0 takes a free port for each. */
+  /** The port of the first datastore. 0 selects a free port for each datastore. */
   readonly port: number;
   readonly onStep?: WorldOptions['onStep'];
-  /** Called with each datastore's servers as soon as they run. */
+  /** Called with each datastore's servers as soon as they are running. */
   readonly onStarted: (servers: RedisServers) => void;
 }
 
-/**
- * Starts the servers of every datastore, and of every cache that belongs to none, each on a port of its own. Throws
- * `SandboxError`.
- */
+/** Starts the servers for every datastore and every independent cache, each on its own port. Throws `SandboxError`. */
 export const startWorldRedis = async (request: Request): Promise<WorldRedis> => {
   const { network, onStarted, loginOfUsers } = request;
   const of = new Map<string, DatastoreServers>();
@@ -122,10 +125,12 @@ const keyOf = ({ region, id }: ClusterRef): string => `${region}/${id}`;
 
 type Options = Parameters<typeof startRedis>[0];
 
-/** A start is mostly waiting: two seconds in cluster mode. But too many at once would miss their deadlines. */
+/**
+ * Startup is mostly waiting (two seconds in cluster mode), but too many concurrent starts would miss their deadlines.
+ */
 const startsAtOnce = 8;
 
-/** Starts the servers of the datastores side by side, and returns them in the order of the request. */
+/** Starts the datastores' servers concurrently and returns them in request order. */
 const startAll = async ({ datastores, network, port, onStep, onStarted }: Request) => {
   const startOne = async (datastore: Request['datastores'][number]) => {
     const { name, primary, secondaries, tls = false, kind, clusterMode, login } = datastore;
@@ -134,7 +139,7 @@ const startAll = async ({ datastores, network, port, onStep, onStarted }: Reques
       tls,
       ...layoutOf({ kind, clusterMode }),
     }));
-    onStep?.(`Starting the servers of ${name}${clusterMode ? ' in cluster mode' : ''}`);
+    onStep?.(`Starting the servers for ${name}${clusterMode ? ' in cluster mode' : ''}`);
     const wanted = port === 0 ? undefined : port + datastores.indexOf(datastore);
     const servers = await start({ network, login, clusters, primary, content: sessions }, wanted);
     onStarted(servers);
@@ -146,7 +151,7 @@ const startAll = async ({ datastores, network, port, onStep, onStarted }: Reques
   return started;
 };
 
-/** Starts the servers of a cluster that ElastiCache created, at the requested port. */
+/** Starts the servers for a cluster that was created through the ElastiCache API, on the requested port. */
 const startCreated = async (
   common: Pick<Options, 'network' | 'login'>,
   cluster: NewCluster,
@@ -165,7 +170,9 @@ const startCreated = async (
   }
 };
 
-/** A port that is free on 127.0.0.1 may be taken on another loopback address. Then another port is tried. */
+/**
+ * A port that is free on 127.0.0.1 can be in use on another loopback address. In that case, this tries another port.
+ */
 const start = async (
   options: Omit<Options, 'port'>,
   wanted: number | undefined,

@@ -9,7 +9,7 @@ interface Dependencies {
   readonly account: string;
 }
 
-/** Publishes to a topic as the role of a state machine, if that role's policies grant it. */
+/** Publishes to a topic with a state machine's role, if the role's policies allow it. */
 export const rolePublish =
   ({ sns, authorize, account }: Dependencies): NonNullable<WorkflowPorts['notify']> =>
   async ({ region, roleArn, message }) => {

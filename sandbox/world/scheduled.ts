@@ -12,7 +12,7 @@ interface Dependencies {
   readonly account: string;
 }
 
-/** Invokes a schedule's target, which is a function or a state machine, if the schedule's role may. */
+/** Invokes a schedule's target, either a function or a state machine, if the schedule's role allows it. */
 export const scheduledTargets =
   ({ invokeAs, states, authorize, account }: Dependencies): SchedulesDependencies['invoke'] =>
   async ({ targetArn, roleArn, region, payload }) => {

@@ -42,7 +42,7 @@ interface ServicesDependencies {
 
 export type Services = ReturnType<typeof createServices>;
 
-/** Creates every AWS service of the sandbox and connects them: alarms, schedules, executions, deliveries. */
+/** Creates all of the sandbox's AWS services and wires up alarms, schedules, executions and event delivery. */
 export const createServices = (dependencies: ServicesDependencies) => {
   const { options, clock, history, network, account, random, redis, lambda, logs } = dependencies;
   const { delays = {}, behaviour, schedules: mode = 'once', alarms = 'asked' } = options;
@@ -87,7 +87,7 @@ export const createServices = (dependencies: ServicesDependencies) => {
   const schedules = createSchedules({
     ...core,
     mode,
-    // EventBridge Scheduler starts a target at any second of its minute.
+    // EventBridge Scheduler can invoke a target at any point within its scheduled minute.
     lateMs: () => random() * 60_000,
     invoke: scheduledTargets({ invokeAs, states, authorize: iam.authorize, account }),
   });
@@ -120,7 +120,7 @@ export const createServices = (dependencies: ServicesDependencies) => {
   };
 };
 
-/** The services that clients reach through the front. */
+/** Lists the services that clients can call through the front end. */
 export const servicesOf = (services: Services): readonly Service[] => [
   services.cloudwatch.service,
   services.dynamodb,

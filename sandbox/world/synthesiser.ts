@@ -4,8 +4,8 @@ import { NotSynthesised } from '../../infra/not-synthesised.ts';
 import { synthesise } from '../../infra/synthesise.ts';
 
 /*
- * The program that `assemblyOf` starts. It reads a configuration as JSON, and writes its cloud assembly to the folder
- * that it is given. If the configuration does not synthesise, it prints why, and ends with status 2.
+ * The child process that `getCloudAssembly` starts. It reads a JSON configuration and writes its cloud assembly to the
+ * given folder. If synthesis fails, it prints the reason and exits with status 2.
  */
 const config: Config = JSON.parse(await text(process.stdin));
 try {

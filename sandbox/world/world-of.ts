@@ -34,7 +34,7 @@ export interface Parts {
   readonly cleanup: Cleanup;
 }
 
-/** The world as its users see it. */
+/** Builds the public interface of a world. */
 export const worldOf = (parts: Parts): World => {
   const { endpoint, regions, account, clock, history, network, dns, datastores, services, lambda } = parts;
   const { stacks, orchestrator, cleanup } = parts;
@@ -69,7 +69,7 @@ export const worldOf = (parts: Parts): World => {
     cut: (a, b) => network.cut(a, b),
     mend: (a, b) => network.mend(a, b),
     advance: (ms) => {
-      // Recorded first, because effects of the jump must come after it in the history. Checkers subtract the jump from
+      // Recorded first, so that the effects of the jump follow it in the history. Checkers subtract the jump from
       // durations.
       history.append({ kind: 'fault', name: 'clock:set-forward', detail: { ms } });
       clock.advance(ms);

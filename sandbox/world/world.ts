@@ -14,7 +14,7 @@ import type { PlannedDatastore } from './datastores.ts';
 import type { DatastoreServers, WorldRedis } from './redis-of-world.ts';
 import type { Services } from './services.ts';
 
-/** What an SDK client needs to connect to the sandbox. */
+/** The configuration that an SDK client needs to connect to the sandbox. */
 export interface ClientConfig {
   readonly endpoint: string;
   readonly region: string;
@@ -23,15 +23,15 @@ export interface ClientConfig {
 
 /** The result of a synchronous invocation. */
 export interface Invoked {
-  /** The result or the error, parsed. */
+  /** The parsed result or error. */
   readonly payload: unknown;
   readonly functionError?: string | undefined;
   readonly logTail: string;
 }
 
-/** Regions on this machine, with everything deployed. */
+/** A set of simulated Regions on this machine, with everything deployed. */
 export interface World {
-  /** URL of the simulated AWS, for every service and Region. */
+  /** The URL of the simulated AWS endpoint, for every service and Region. */
   readonly endpoint: string;
   readonly regions: readonly string[];
   readonly account: string;
@@ -40,10 +40,10 @@ export interface World {
   readonly dnsPort: number;
   readonly dns: Dns;
   readonly datastores: readonly PlannedDatastore[];
-  /** The real servers that the world started with, by the name of the datastore or the backed-up cache. */
+  /** The real servers that the world started with, by datastore or backed-up cache name. */
   readonly redis: ReadonlyMap<string, DatastoreServers>;
   readonly serversOf: WorldRedis['serversOf'];
-  /** What a client of an endpoint needs besides its address, also at a restored cluster. */
+  /** Returns the client options for an endpoint, including the endpoints of restored clusters. */
   readonly clientOptionsAt: WorldRedis['clientOptionsAt'];
   readonly clock: AdjustableClock;
   readonly history: History;
@@ -61,26 +61,29 @@ export interface World {
   readonly heal: (region: string) => void;
   readonly cut: (a: string, b: string) => void;
   readonly mend: (a: string, b: string) => void;
-  /** Sets every clock of the world forward. Callbacks that are due by then run, and the functions' `Date` follows. */
+  /** Advances every clock in the world, including the functions' `Date`, and runs the callbacks that become due. */
   readonly advance: (ms: number) => void;
 
-  /** An SDK client as the account's administrator, from outside every Region. It is destroyed with the world. */
+  /**
+   * Creates an SDK client that acts as the account's administrator from outside the Regions. It is destroyed with the
+   * world.
+   */
   readonly client: <Client extends { destroy: () => void }>(
     Constructor: new (config: ClientConfig) => Client,
     region: string,
   ) => Client;
-  /** Calls a function and waits for it. `name`: its physical name, or the id of its construct. */
+  /** Invokes a function synchronously. `name` is its physical name or construct id. */
   readonly invoke: (region: string, name: string, payload?: unknown) => Promise<Invoked>;
-  /** Starts a state machine of the Region, by its name: by default `failover`. Returns the execution's ARN. */
+  /** Starts one of the Region's state machines by name, `failover` by default. Returns the execution ARN. */
   readonly startExecution: (region: string, input: unknown, workflow?: string) => Promise<string>;
-  /** Waits for an execution to end, and describes it. */
+  /** Waits for an execution to end and describes it. */
   readonly execution: (arn: string) => Promise<DescribeExecutionOutput>;
-  /** Evaluates every metric alarm, of one Region or of all. */
+  /** Evaluates every metric alarm, in one Region or in all Regions. */
   readonly evaluateAlarms: (region?: string) => void;
-  /** Fires a schedule now. `name`: its physical name, or the id of its construct. */
+  /** Fires a schedule immediately. `name` is its physical name or construct id. */
   readonly fire: (name: string, region: string) => Promise<void>;
   /** Resolves once no asynchronous invocation is queued or running. */
   readonly drained: () => Promise<void>;
-  /** Ends everything: no process, socket or timer is left. A second call does nothing. */
+  /** Stops everything, leaving no processes, sockets or timers. Idempotent. */
   readonly stop: () => Promise<void>;
 }

@@ -3,13 +3,13 @@ import type { WireRequest } from '../protocols/wire.ts';
 import type { Place } from '../service.ts';
 import type { Front, Listening } from './options.ts';
 
-/** The largest request that any simulated service accepts is Lambda's: 6 MB. */
+/** Lambda accepts the largest requests of any simulated service: 6 MB. */
 const LARGEST_BODY = 8 * 1024 * 1024;
 
 /**
- * Serves a front over HTTP. The header `x-sandbox-from` names the place in the world that a request comes from. The
- * `date` of an answer is the world's time. With the machine's time, an SDK that follows the world's clock would assume
- * clock skew and retry.
+ * Serves the front end over HTTP. The `x-sandbox-from` header specifies the simulated location that a request comes
+ * from. The `date` response header uses simulated time. With system time, an SDK that uses the simulated clock would
+ * detect clock skew and retry.
  */
 export const listen = async (
   { handle }: Pick<Front, 'handle'>,
@@ -43,7 +43,7 @@ interface Exchange {
   readonly now: () => number;
 }
 
-/** Rejects if the front rejects. The caller then drops the connection. */
+/** Rejects if the front end rejects, in which case the caller drops the connection. */
 const serve = async (handle: Front['handle'], { incoming, outgoing, places, now }: Exchange): Promise<void> => {
   const gone = new AbortController();
   outgoing.once('close', () => gone.abort());
@@ -59,7 +59,7 @@ const serve = async (handle: Front['handle'], { incoming, outgoing, places, now 
   outgoing.writeHead(response.status, {
     date: new Date(now()).toUTCString(),
     ...response.headers,
-    // The answer to a HEAD request has no body, but states the length that a GET would return.
+    // A HEAD response has no body, but reports the length that a GET would return.
     'content-length': (isHead && response.headers['content-length']) || String(response.body.byteLength),
   });
   outgoing.end(isHead ? undefined : response.body);

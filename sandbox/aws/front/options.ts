@@ -16,23 +16,26 @@ export interface FrontOptions {
   /** By access key id. A request with an unknown key acts as the account's administrator. */
   readonly credentials: Pick<ReadonlyMap<string, Principal>, 'get'>;
   readonly faults?: Faults;
-  /** Ends the function that made a call, either at once or after its next journal write. The crash faults need it. */
+  /**
+   * Crashes the function that made a call, either immediately or after its next journal write. Required for crash
+   * faults.
+   */
   readonly crash?: (call: PlannedCall, when: 'now' | 'after-record') => void;
   /**
-   * The ARN of the state machine that waits for a task token. If it is unknown, sending the token needs a permission on
-   * `*`.
+   * Returns the ARN of the state machine that is waiting for a task token. Sending an unknown token requires permission
+   * on `*`.
    */
   readonly stateMachineOf?: (taskToken: string) => string | undefined;
 }
 
-/** A listening server of the front. */
+/** A running HTTP server for the front end. */
 export interface Listening {
   readonly url: string;
-  /** Stops listening and drops every connection, including those that wait for an answer. */
+  /** Stops listening and drops every connection, including those that are waiting for a response. */
   close(): Promise<void>;
 }
 
-/** A call as the SDK has it before serialisation. */
+/** An SDK call before serialisation. */
 export interface AskedCall {
   readonly service: string;
   readonly operation: string;
@@ -42,23 +45,24 @@ export interface AskedCall {
   readonly invocation: string | undefined;
 }
 
-/** The service's output, or a function that writes any other outcome as the response to the serialised request. */
+/** The service's output or, for any other outcome, a function that builds the response to the serialised request. */
 export type ServiceAnswer =
   | { readonly output: unknown }
   | { readonly say: (request: WireRequest) => Promise<WireResponse> };
 
-/** AWS as the sandbox's world sees it: every service and Region behind one port. */
+/** The simulated AWS front end: every service and Region behind a single port. */
 export interface Front {
   /**
-   * Answers one request. If AWS would never answer (a dark Region, a cut link, a `timeout` fault), the promise stays
-   * pending until `signal` aborts, and then rejects. If the connection is lost, it rejects with code ECONNRESET.
+   * Handles one request. If AWS would never respond (a Region outage, a network partition, a `timeout` fault), the
+   * promise stays pending until `signal` aborts, and then rejects. If the connection is lost, it rejects with code
+   * ECONNRESET.
    */
   handle(request: WireRequest, from: Place, options?: { signal?: AbortSignal }): Promise<WireResponse>;
-  /** Like `handle`, but without serialisation: the same authorisation, faults, effects and history. */
+  /** Like `handle`, but skips serialisation. Authorisation, faults, effects and history are the same. */
   ask(call: AskedCall, from: Place, options?: { signal?: AbortSignal }): Promise<ServiceAnswer>;
-  /** Whether a connection to the endpoint that a request is signed for would succeed now. */
+  /** Whether a connection to the endpoint that the request is signed for would currently succeed. */
   connects(request: WireRequest, from: Place): boolean;
   reachable(call: Pick<AskedCall, 'service' | 'region'>, from: Place): boolean;
-  /** `documents` are served as JSON at their paths, whatever is lost or cut. */
+  /** `documents` are served as JSON at their paths, regardless of outages and partitions. */
   listen(address: { host: string; port: number; documents?: ReadonlyMap<string, unknown> }): Promise<Listening>;
 }

@@ -7,7 +7,7 @@ import type { WireRequest, WireResponse } from '../protocols/wire.ts';
 import type { AwsError, Service } from '../service.ts';
 import type { CallContext, Outcome } from './perform.ts';
 
-/** A service, in the protocol of one request. */
+/** A service, together with the protocol that a request uses. */
 export interface ServiceEndpoint {
   readonly service: Service;
   readonly model: ServiceModel;
@@ -15,9 +15,9 @@ export interface ServiceEndpoint {
   readonly codec: Codec;
 }
 
-/** The operation that a request asks for, or the reason why the service cannot accept the request. */
+/** The requested operation, or the reason why the service rejects the request. */
 export interface ParsedCall {
-  /** The operation's name in the request, or `?` if the request names none. */
+  /** The operation name from the request, or `?` if it does not specify one. */
   readonly name: string;
   readonly operation: OperationModel | undefined;
   readonly input: unknown;
@@ -45,7 +45,7 @@ const inflated = (request: WireRequest): WireRequest =>
     ? { ...request, body: Uint8Array.from(gunzipSync(request.body, { maxOutputLength: LARGEST_INFLATED })) }
     : request;
 
-/** Decodes a request. Never throws: a request that cannot be decoded gets the service's own error. */
+/** Decodes a request. Never throws: a request that cannot be decoded results in the service's own error. */
 export const parseCall = async (endpoint: ServiceEndpoint, compressed: WireRequest): Promise<ParsedCall> => {
   const { service, model, protocol, codec } = endpoint;
   const nothing = { name: '?', operation: undefined, input: undefined };
@@ -88,7 +88,8 @@ const attempt = <T>(read: () => T): T | Error => {
 export type DeliveredOutcome = Exclude<Outcome, { kind: 'silence' } | { kind: 'reset' }>;
 
 /**
- * Writes an outcome in the caller's protocol. Never throws. `cause` is a bug in the sandbox itself, for the history.
+ * Serialises an outcome in the caller's protocol. Never throws. `cause` reports a bug in the sandbox itself, for the
+ * history.
  */
 export const respond = (
   { codec, model }: ServiceEndpoint,
@@ -98,7 +99,7 @@ export const respond = (
   if (outcome.kind === 'refusal')
     return { response: codec.refuse(outcome.error, requestId), code: outcome.error.code, cause: outcome.cause };
   try {
-    if (!operation) throw new Error('an answer without an operation');
+    if (!operation) throw new Error('cannot respond without an operation');
     return { response: codec.answer(operation, outcome.output, requestId), code: 'OK' };
   } catch (cause) {
     // The service's output does not match its schema.
@@ -107,7 +108,7 @@ export const respond = (
   }
 };
 
-/** An answer that never comes. The promise rejects only when the caller gives up. */
+/** Simulates a response that never arrives. The promise only rejects when the caller aborts. */
 export const silence = (signal: AbortSignal | undefined): Promise<never> =>
   new Promise((_, reject) => {
     if (!signal) return;
@@ -116,11 +117,11 @@ export const silence = (signal: AbortSignal | undefined): Promise<never> =>
     else signal.addEventListener('abort', giveUp, { once: true });
   });
 
-/** The error that Node reports when a connection is lost before the answer. */
+/** The error that Node reports when a connection is lost before the response arrives. */
 export const connectionReset = (): Error => Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' });
 
 /**
- * Reads that AWS may answer from a lagging replica. DynamoDB is missing here, because its consistent reads are never
+ * Reads that AWS may serve from a lagging replica. DynamoDB is not listed, because its consistent reads are never
  * stale.
  */
 const mayLag = /^(elasticache|ssm|route53|monitoring|states|lambda):(Describe|Get|List)/;
@@ -131,13 +132,13 @@ interface Remembered<T> {
   readonly response: T;
 }
 
-/** Earlier answers to each request, so that a later read can get a stale answer. */
+/** Stores earlier responses to each request, so that a later read can return stale data. */
 export class StaleAnswers<T> {
-  readonly #answers = new Map<string, Remembered<T>[]>();
+  readonly #responses = new Map<string, Remembered<T>[]>();
 
   /**
-   * Stores an answer and returns the answer to send. With `staleMs`, that is the newest stored answer of at least that
-   * age, or else the oldest one.
+   * Stores a response and returns the response to send. With `staleMs`, this is the latest stored response that is at
+   * least that old, or else the oldest one.
    */
   exchange(
     context: CallContext,
@@ -145,8 +146,8 @@ export class StaleAnswers<T> {
   ): T {
     if (!mayLag.test(`${context.service}:${context.operation}`)) return response;
     const key = `${context.region} ${context.service}:${context.operation} ${JSON.stringify(input)}`;
-    const before = this.#answers.get(key) ?? [];
-    this.#answers.set(key, before);
+    const before = this.#responses.get(key) ?? [];
+    this.#responses.set(key, before);
     const stale =
       staleMs === undefined ? undefined : (before.findLast(({ at }) => at <= context.sentAt - staleMs) ?? before[0]);
     if (before.at(-1)?.at !== context.sentAt) before.push({ at: context.sentAt, response });

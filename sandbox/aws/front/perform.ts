@@ -6,7 +6,7 @@ import { AwsError, type Call, type Principal } from '../service.ts';
 import type { FrontOptions } from './options.ts';
 import type { ParsedCall, ServiceEndpoint } from './parse-call.ts';
 
-/** How a call ended at the service. The answer may still be lost on its way to the caller. */
+/** The outcome of a call at the service. The response can still be lost on its way to the caller. */
 export type Outcome =
   | { readonly kind: 'answer'; readonly output: unknown; readonly truncated?: boolean; readonly staleMs?: number }
   | { readonly kind: 'refusal'; readonly error: AwsError; readonly cause?: unknown }
@@ -16,7 +16,7 @@ export type Outcome =
 export type CallContext = Omit<Call, 'allows'> & {
   /** When the request arrived. */
   readonly sentAt: number;
-  /** The request id of the function invocation that sent the call, if the request carries one. */
+  /** The request id of the function invocation that made the call, if the request includes it. */
   readonly invocation: string | undefined;
 };
 
@@ -26,7 +26,7 @@ interface Request {
   readonly context: CallContext;
 }
 
-/** Authorises and runs one call, with the fault that is planned for it. Never throws. */
+/** Authorises and executes one call, injecting any fault that is planned for it. Never throws. */
 export const perform = async (options: FrontOptions, { endpoint, parsed, context }: Request): Promise<Outcome> => {
   if (parsed.refusal) return { kind: 'refusal', error: parsed.refusal };
   const fault = options.faults?.plan(context);
@@ -108,7 +108,7 @@ const injectedDenial = (context: CallContext): string =>
     reason: 'with an explicit deny in a service control policy',
   });
 
-/** The caller's ARN, as access-denied messages show it. */
+/** Returns the caller's ARN as it appears in access-denied messages. */
 const userArn = (principal: Principal, account: string): string => {
   if (principal.kind === 'administrator') return `arn:aws:iam::${account}:user/administrator`;
   return `arn:aws:sts::${account}:assumed-role/${principal.roleArn.split('/').at(-1)}/${principal.session ?? 'sandbox'}`;

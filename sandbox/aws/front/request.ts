@@ -4,17 +4,17 @@ import { bytes, splitPath, type WireRequest, type WireResponse, xmlText } from '
 import type { ServiceId } from '../service.ts';
 import type { CallContext, Outcome } from './perform.ts';
 
-/** What a request's credential scope says. */
+/** The credential scope of a request. */
 export interface Scope {
   readonly accessKeyId: string;
   readonly region: string;
-  /** The signing name. The sandbox may have no service of that name. */
+  /** The signing name. The sandbox does not necessarily simulate this service. */
   readonly service: string;
 }
 
 /**
- * Reads the credential scope of a SigV4 request, from its Authorization header or its query string. The signature
- * itself is not verified: the sandbox listens on loopback and keeps no secrets to verify it with.
+ * Parses the credential scope of a SigV4 request from its Authorization header or query string. The signature is not
+ * verified: the sandbox listens on loopback and has no secret keys to verify it with.
  */
 export const scopeOf = ({ headers, path }: WireRequest): Scope | undefined => {
   const inHeader = /Credential=([^,\s]+)/.exec(headers.authorization ?? '')?.[1];
@@ -25,12 +25,12 @@ export const scopeOf = ({ headers, path }: WireRequest): Scope | undefined => {
 };
 
 /**
- * `Root=1-<8 hex digits>-<24 hex digits>`: the trace id, which the SDK sends from within a function. The sandbox makes
- * the trace id from the invocation's request id.
+ * Matches the trace id that the SDK sends from inside a function: `Root=1-<8 hex digits>-<24 hex digits>`. The sandbox
+ * derives the trace id from the invocation's request id.
  */
 const traced = /Root=1-([0-9a-f]{8})-([0-9a-f]{24})/i;
 
-/** The request id of the function invocation that sent a request, taken from the trace id. */
+/** Extracts the request id of the calling function invocation from the trace id. */
 export const invocationOf = ({ headers }: Pick<WireRequest, 'headers'>): string | undefined => {
   const [, head = '', rest = ''] = traced.exec(headers['x-amzn-trace-id'] ?? '') ?? [];
   const digits = `${head}${rest}`.toLowerCase();
@@ -44,11 +44,11 @@ interface Unaddressed {
   readonly requestId: string;
 }
 
-/** The answer to a request that names no service, or names a service that the sandbox does not have. */
+/** Builds the response to a request that specifies no service, or one that the sandbox does not simulate. */
 export const unaddressed = (request: WireRequest, { address, services, requestId }: Unaddressed): WireResponse => {
   const code = address ? 'UnknownService' : 'MissingAuthenticationToken';
   const message = address
-    ? `The sandbox has no service ${address.service}; it has ${[...services].sort().join(', ')}.`
+    ? `The sandbox does not simulate ${address.service}; it supports ${[...services].sort().join(', ')}.`
     : 'Missing Authentication Token: sign the request (SigV4) with any credentials';
   const json = /json|cbor/.test(request.headers['content-type'] ?? '');
   const error = `<Error><Type>Sender</Type><Code>${code}</Code><Message>${xmlText(message)}</Message></Error>`;
@@ -67,7 +67,7 @@ export const unaddressed = (request: WireRequest, { address, services, requestId
   };
 };
 
-/** The history entry of one call, whatever its outcome. */
+/** Builds the history entry for a call, regardless of its outcome. */
 export const describeCall = (
   context: CallContext,
   { input, outcome, cause, delivered }: { input: unknown; outcome: string; cause?: unknown; delivered?: Outcome },
@@ -85,7 +85,10 @@ export const describeCall = (
   },
 });
 
-/** The Regions that an answer shows as PRIMARY, for the checker of N6. Nothing if a fault changes the answer on its way. */
+/**
+ * Returns the Regions that a response reports as PRIMARY, for the N6 checker. Undefined if a fault alters the response
+ * in transit.
+ */
 const primariesShown = (delivered: Outcome | undefined): { readonly primaries: readonly unknown[] } | undefined => {
   if (delivered?.kind !== 'answer' || delivered.truncated || delivered.staleMs) return undefined;
   const [group] = (delivered.output as DescribeGlobalReplicationGroupsResult).GlobalReplicationGroups ?? [];
@@ -93,7 +96,7 @@ const primariesShown = (delivered: Outcome | undefined): { readonly primaries: r
   return members && { primaries: members.map((member) => member.ReplicationGroupRegion) };
 };
 
-/** The history entry of a caller who stopped waiting for an answer that never came. */
+/** Builds the history entry for a caller that stopped waiting for a response. */
 export const describeGivingUp = (context: CallContext, now: number): Omit<Entry, 'at'> => ({
   kind: 'given-up',
   ...placed(context),
@@ -118,15 +121,17 @@ const LONGEST_TEXT = 500;
 const MOST_ITEMS = 20;
 const DEEPEST = 6;
 
-/** Input members that hold secrets. A Lambda payload may hold one: `TouchCache` receives the secret of the cache. */
+/**
+ * Input members that contain secrets. Lambda payloads are included because `TouchCache` receives the cache's secret.
+ */
 const secretMembers: Partial<Record<ServiceId, (input: Readonly<Record<string, unknown>>) => readonly string[]>> = {
-  // An overwrite may omit `Type`, so only a value with one of these two types is certainly plain text.
+  // An overwrite can omit `Type`, so a value is only known to be plain text if it has one of these two types.
   ssm: ({ Type }) => (Type === 'String' || Type === 'StringList' ? [] : ['Value']),
   secretsmanager: () => ['SecretString', 'SecretBinary'],
   lambda: () => ['Payload', 'ClientContext'],
 };
 
-/** An input as the history stores it: shortened, and without secrets. */
+/** Shortens an input and redacts its secrets for the history. */
 const briefInput = (service: ServiceId, input: unknown): unknown => {
   if (typeof input !== 'object' || input === null || Array.isArray(input)) return brief(input, 0);
   const secrets = secretMembers[service]?.({ ...input });
@@ -134,7 +139,7 @@ const briefInput = (service: ServiceId, input: unknown): unknown => {
 };
 
 /**
- * Copies an object with mapped values. Every call passes here, and a spread takes a third of the time of
+ * Copies an object and maps its values. This runs on every call, and a spread is three times as fast as
  * `Object.fromEntries`.
  */
 const withMembers = (value: object, told: (value: unknown, name: string) => unknown): object => {

@@ -8,11 +8,11 @@ import { s3Codec } from './s3.ts';
 import type { OperationModel } from './schema.ts';
 import type { WireRequest, WireResponse } from './wire.ts';
 
-/** Translates one protocol of one service between bytes and the SDK's command inputs and outputs. */
+/** Converts between bytes and the SDK's command inputs and outputs, for one service and protocol. */
 export interface Codec {
-  /** The operation that a request names. The service may have no operation of that name. */
+  /** Returns the operation name from a request. The service does not necessarily have that operation. */
   readonly operation: (request: WireRequest) => string | undefined;
-  /** The operation's input. Throws any error if the bytes violate the protocol. */
+  /** Decodes the operation's input. Throws if the bytes violate the protocol. */
   readonly input: (request: WireRequest, operation: OperationModel) => Promise<unknown>;
   readonly answer: (operation: OperationModel, output: unknown, requestId: string) => WireResponse;
   readonly refuse: (error: AwsError, requestId: string) => WireResponse;
@@ -28,7 +28,7 @@ const codecs: Readonly<Record<ProtocolName, (model: ServiceModel) => Codec>> = {
   s3: s3Codec,
 };
 
-/** The protocol that a request to this service speaks. CloudWatch's clients choose among three. */
+/** Detects the protocol of a request. CloudWatch clients can use any of three. */
 export const protocolOf = (model: ServiceModel, { headers }: WireRequest): ProtocolName => {
   const spoken: ProtocolName | undefined =
     headers['smithy-protocol'] === 'rpc-v2-cbor' ? 'cbor' : headers['x-amz-target'] ? 'json' : model.protocols[0];

@@ -2,8 +2,8 @@ import type { Codec } from './codec.ts';
 import { bytes, text, type WireRequest, type WireResponse, xmlText } from './wire.ts';
 
 /**
- * EC2's variant of AWS Query, as far as `DescribeSecurityGroups` and `DescribeSubnets` need it. The input is the first
- * value of each filter, by the filter's name. The output is a list of groups or subnets.
+ * The EC2 variant of AWS Query, limited to what `DescribeSecurityGroups` and `DescribeSubnets` need. The input maps
+ * each filter name to its first value. The output is a list of groups or subnets.
  */
 export const ec2Codec = (): Codec => ({
   operation: (request) => formOf(request).get('Action') ?? undefined,

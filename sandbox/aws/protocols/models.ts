@@ -18,10 +18,10 @@ import { type ErrorModel, errorsOf, type OperationModel, operationsOf } from './
 
 export type ProtocolName = 'query' | 'ec2' | 'json' | 'cbor' | 'rest-xml' | 'rest-json' | 's3';
 
-/** Protocol data of one service. The shapes come from the SDK client. */
+/** Protocol metadata for one service. The shapes come from the SDK client. */
 export interface ServiceModel {
   readonly id: ServiceId;
-  /** The protocols that the service speaks. The first applies if a request does not name its protocol. */
+  /** The supported protocols. The first is the default. */
   readonly protocols: readonly ProtocolName[];
   /** JSON: the part of `x-amz-target` before the dot. CBOR: the service's name in the path. */
   readonly target: string;
@@ -53,11 +53,11 @@ const model = (id: ServiceId, sdk: object, facts: Facts): ServiceModel => ({
   errors: errorsOf(sdk),
 });
 
-/** In place of an SDK client that is not installed: operations whose input and output have no schema. */
+/** Stands in for an SDK client that is not installed. The operations have no input or output schema. */
 const only = (...names: string[]): object =>
   Object.fromEntries(names.map((name) => [`${name}$`, [9, '', name, 0, 'unit', 'unit']]));
 
-/** By signing name. Targets, versions and namespaces are those of botocore's service models (`metadata`). */
+/** Keyed by signing name. Targets, versions and namespaces come from botocore's service models (`metadata`). */
 export const models: Readonly<Record<ServiceId, ServiceModel>> = {
   elasticache: model('elasticache', elasticache, {
     protocols: ['query'],

@@ -5,7 +5,7 @@ import type { ServiceModel } from './models.ts';
 import { type ErrorModel, errorMembers, type OperationModel, serde, timestamps } from './schema.ts';
 import { bytes, readScalar, splitPath, text, type WireRequest, type WireResponse, xmlText } from './wire.ts';
 
-/** AWS Query: a form that names `Action` and flattens its input, answered in XML. */
+/** AWS Query: the request is a form with an `Action` and flattened input, and the response is XML. */
 export const queryCodec = (model: ServiceModel): Codec => {
   const respond = (status: number, xml: string, requestId: string): WireResponse => ({
     status,
@@ -33,7 +33,7 @@ export const queryCodec = (model: ServiceModel): Codec => {
   };
 };
 
-/** A request's parameters, from its body or its query string. */
+/** Parses a request's parameters from its body or query string. */
 const formOf = ({ path, body }: WireRequest): URLSearchParams =>
   body.byteLength > 0 ? new URLSearchParams(text(body)) : splitPath(path).query;
 
@@ -44,7 +44,7 @@ const write = (operation: OperationModel, output: unknown): string => {
     xmlNamespace: '',
     serviceNamespace: '',
   });
-  // The type requires a whole client configuration; the serializer uses only what `serde` has.
+  // The type requires a full client configuration, but the serializer only uses the members of `serde`.
   serializer.setSerdeContext(serde as never);
   serializer.write(operation.output, output ?? {});
   return rootless(String(serializer.flush()));
@@ -59,7 +59,7 @@ interface ErrorFields {
   readonly requestId: string;
 }
 
-/** The XML form of errors that the query and rest-xml services share. */
+/** Builds the XML error document that query and rest-xml services share. */
 export const errorDocument = (xmlns: string, fields: ErrorFields): string =>
   [
     `<?xml version="1.0"?><ErrorResponse xmlns="${xmlns}"><Error>`,
@@ -69,7 +69,7 @@ export const errorDocument = (xmlns: string, fields: ErrorFields): string =>
   ].join('');
 
 /**
- * Flattened parameters (`Members.member.1.Name=x`). `keys` also holds every prefix of a key, such as
+ * Flattened parameters (`Members.member.1.Name=x`). `keys` also contains every prefix of a key, such as
  * `Members.member.1`.
  */
 interface Params {
@@ -78,7 +78,7 @@ interface Params {
 }
 
 /**
- * Undoes the flattening of an AWS Query request. The SDK has a writer for this form, but no reader.
+ * Unflattens an AWS Query request. The SDK can write this format but cannot read it.
  * https://smithy.io/2.0/aws/protocols/aws-query-protocol.html#serialization
  */
 const readQuery = (schema: NormalizedSchema, values: URLSearchParams): unknown => {
@@ -139,7 +139,7 @@ const rootless = (xml: string): string => {
 export const rootName = (xml: string): string | undefined =>
   /^\s*(?:<\?[^>]*\?>\s*)?(?:<!--[\s\S]*?-->\s*)*<([^\s/>]+)/.exec(xml)?.[1];
 
-/** The members of a modelled error as XML, without the message: each error format writes the message itself. */
+/** Serialises the members of a modelled error as XML. Omits the message, which each error format writes itself. */
 export const errorXml = (model: ErrorModel, members: Readonly<Record<string, unknown>>): string => {
   const rest = Object.fromEntries(Object.entries(members).filter(([name]) => name.toLowerCase() !== 'message'));
   const serializer = new XmlShapeSerializer({
@@ -148,7 +148,7 @@ export const errorXml = (model: ErrorModel, members: Readonly<Record<string, unk
     xmlNamespace: '',
     serviceNamespace: '',
   });
-  // The type requires a whole client configuration; the serializer uses only what `serde` has.
+  // The type requires a full client configuration, but the serializer only uses the members of `serde`.
   serializer.setSerdeContext(serde as never);
   serializer.write(model.shape, rest);
   return rootless(String(serializer.flush()));

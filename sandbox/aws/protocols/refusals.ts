@@ -4,7 +4,10 @@ import type { ProtocolName, ServiceModel } from './models.ts';
 
 type Word = readonly [code: string, status: number];
 
-/** A service's codes for the errors that all services have. Source: the "Common Errors" page of each API reference. */
+/**
+ * A service's codes for the errors that are common to all services. Source: the "Common Errors" page of each API
+ * reference.
+ */
 interface Words {
   readonly denied: Word;
   readonly throttled: Word;
@@ -75,7 +78,7 @@ const refusal = ([code, status]: Word, message: string): AwsError => new AwsErro
 
 export const denied = (id: ServiceId, message: string): AwsError => refusal(words[id].denied, message);
 export const throttled = (id: ServiceId): AwsError => refusal(words[id].throttled, 'Rate exceeded');
-/** The error for bytes that violate the protocol, or for values of a type that differs from the model's. */
+/** The error for bytes that violate the protocol, or for values whose type does not match the model. */
 export const malformed = ({ id }: ServiceModel, protocol: ProtocolName, message: string): AwsError =>
   refusal(protocol === 'json' || protocol === 'cbor' ? JSON_WORDS.malformed : words[id].malformed, message);
 
@@ -100,9 +103,10 @@ export const incomplete = (id: ServiceId, paths: readonly string[]): AwsError =>
 /** The error for an operation that the service does not have, or that the sandbox does not support. */
 export const unknownOperation = (model: ServiceModel, protocol: ProtocolName, name: string | undefined): AwsError => {
   const xml = protocol === 'query' || protocol === 'ec2' || protocol === 'rest-xml';
-  if (protocol === 's3') return refusal(['NotImplemented', 501], `The sandbox's S3 does not answer ${name ?? 'this'}.`);
+  if (protocol === 's3')
+    return refusal(['NotImplemented', 501], `The sandbox's S3 does not support ${name ?? 'this request'}.`);
   if (!xml) {
-    const message = name === undefined ? '' : `${name} is not an operation that the sandbox's ${model.id} answers`;
+    const message = name === undefined ? '' : `${name} is not supported by the sandbox's ${model.id}`;
     return refusal(['UnknownOperationException', protocol === 'rest-json' ? 404 : 400], message);
   }
   if (name === undefined && protocol === 'query')
@@ -110,7 +114,7 @@ export const unknownOperation = (model: ServiceModel, protocol: ProtocolName, na
   return refusal(['InvalidAction', 400], `Could not find operation ${name ?? ''} for version ${model.version}`);
 };
 
-/** How an input violates its schema. Paths are written as AWS writes them: `changeBatch.changes.1.member.action`. */
+/** The schema violations of an input. Paths use AWS notation: `changeBatch.changes.1.member.action`. */
 interface Problems {
   readonly missing: readonly string[];
   readonly mistyped: readonly string[];
@@ -161,7 +165,7 @@ const child = (schema: NormalizedSchema, value: unknown, at: Visit): void => {
 
 const join = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
 
-/** The tuple of a static structure lists its required members first, and ends with their number. */
+/** The tuple of a static structure lists its required members first and ends with their count. */
 const requiredCount = (schema: NormalizedSchema): number => {
   const tuple: unknown = schema.getSchema();
   const count: unknown = Array.isArray(tuple) ? tuple[6] : undefined;

@@ -6,7 +6,7 @@ import { errorMembers, type OperationModel, serde, timestamps } from './schema.t
 import { bytes, payloadOf, readBindings, readPayload, routeOf, routesOf, splitOutput, text, xmlText } from './wire.ts';
 
 const shapes = new JsonCodec2({ timestampFormat: timestamps.epoch, jsonName: true, httpBindings: true });
-// The type requires a whole client configuration; the codec uses only what `serde` has.
+// The type requires a full client configuration, but the codec only uses the members of `serde`.
 shapes.setSerdeContext(serde as never);
 
 /** REST with JSON bodies, for Lambda. An invocation's payload is the whole body, and its outcome is in the headers. */
@@ -50,7 +50,8 @@ const readBody = async (body: Uint8Array, { input }: OperationModel): Promise<ob
   if (body.byteLength === 0) return {};
   if (payload) return { [payload[0]]: readPayload(payload[1], body) };
   const parsed: unknown = JSON.parse(text(body));
-  if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) throw new TypeError('no JSON object');
+  if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed))
+    throw new TypeError('expected a JSON object');
   return Object(await shapes.createDeserializer().read(input, text(body)));
 };
 
@@ -68,9 +69,9 @@ const writeBody = ({ output }: OperationModel, members: Readonly<Record<string, 
 };
 
 /**
- * REST with XML bodies, for Route 53. Its errors have the form of the query services. `InvalidChangeBatch` has two
- * forms: an `ErrorResponse` whose message lists the reasons in brackets, and a document that contains only the reasons,
- * which neither botocore nor the SDK recognises. AWS does not document when it sends which form.
+ * REST with XML bodies, for Route 53. Errors use the same format as the query services. `InvalidChangeBatch` has two
+ * formats: an `ErrorResponse` whose message lists the reasons in brackets, and a document that contains only the
+ * reasons, which neither botocore nor the SDK recognises. AWS does not document when it uses each format.
  */
 export const restXmlCodec = (model: ServiceModel): Codec => {
   const routes = routesOf(model);
@@ -90,7 +91,7 @@ export const restXmlCodec = (model: ServiceModel): Codec => {
     const expected = input.getMergedTraits().xmlName ?? input.getName();
     if (rootName(text(body)) !== expected) throw new TypeError(`expected ${expected}`);
     const deserializer = new XmlShapeDeserializer(settings);
-    // The type requires a whole client configuration; the codec uses only what `serde` has.
+    // The type requires a full client configuration, but the codec only uses the members of `serde`.
     deserializer.setSerdeContext(serde as never);
     return Object(await deserializer.read(input, body));
   };

@@ -7,10 +7,10 @@ import { errorMembers, type OperationModel, serde, timestamps } from './schema.t
 import { bytes, text, type WireResponse } from './wire.ts';
 
 const jsonShapes = new JsonCodec2({ timestampFormat: timestamps.epoch, jsonName: false });
-// The type requires a whole client configuration; the codec uses only what `serde` has.
+// The type requires a full client configuration, but the codec only uses the members of `serde`.
 jsonShapes.setSerdeContext(serde as never);
 
-/** AWS JSON 1.0 and 1.1: the operation in `x-amz-target`, everything else in the body. */
+/** AWS JSON 1.0 and 1.1: the operation is in `x-amz-target`, and everything else is in the body. */
 export const jsonCodec = (model: ServiceModel): Codec => {
   const respond = (status: number, body: Uint8Array, headers: Record<string, string>): WireResponse => ({
     status,
@@ -24,7 +24,7 @@ export const jsonCodec = (model: ServiceModel): Codec => {
     },
     input: async ({ body }, operation) => {
       const json = text(body) || '{}';
-      if (!/^\s*\{/.test(json)) throw new TypeError('no JSON object');
+      if (!/^\s*\{/.test(json)) throw new TypeError('expected a JSON object');
       return model.raw ? JSON.parse(json) : await jsonShapes.createDeserializer().read(operation.input, json);
     },
     answer: (operation, output, requestId) =>
@@ -48,7 +48,7 @@ const write = (operation: OperationModel, output: unknown): Uint8Array => {
 };
 
 /**
- * JSON 1.0 names an error by its absolute shape id, JSON 1.1 by its bare name.
+ * JSON 1.0 identifies an error by its absolute shape id, and JSON 1.1 by its bare name.
  * https://smithy.io/2.0/aws/protocols/aws-json-1_0-protocol.html#operation-error-serialization
  */
 const errorBody = (model: ServiceModel, refusal: AwsError): object => {
@@ -61,7 +61,7 @@ const errorBody = (model: ServiceModel, refusal: AwsError): object => {
   };
 };
 
-/** DynamoDB's answers use an old namespace of its model. */
+/** DynamoDB responses use an older namespace than its model does. */
 const rawType = (known: string | undefined, code: string): string =>
   known === undefined ? `com.amazon.coral.service#${code}` : `com.amazonaws.dynamodb.v20120810#${known}`;
 
@@ -74,7 +74,7 @@ const queryError = (model: ServiceModel, refusal: AwsError): Record<string, stri
 };
 
 const cborShapes = new CborCodec();
-// The type requires a whole client configuration; the codec uses only what `serde` has.
+// The type requires a full client configuration, but the codec only uses the members of `serde`.
 cborShapes.setSerdeContext(serde as never);
 
 /** The schema of a document, which can hold any value. */

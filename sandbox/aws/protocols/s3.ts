@@ -4,18 +4,18 @@ import type { ServiceModel } from './models.ts';
 import { type OperationModel, serde, timestamps } from './schema.ts';
 import { bytes, payloadOf, readBindings, routeOf, routesOf, splitOutput, type WireRequest, xmlText } from './wire.ts';
 
-/** A bucket in the host's name: `<bucket>.s3.<region>.amazonaws.com`, or `<bucket>.localhost`. */
+/** Matches a virtual-hosted bucket: `<bucket>.s3.<region>.amazonaws.com` or `<bucket>.localhost`. */
 const inHost = /^(.+)\.(?:s3[.-].*|localhost)(?::\d+)?$/;
 
-/** Puts the bucket first in the path, because some clients send its name in the host name instead. */
+/** Converts a virtual-hosted request, which some clients send, to path style. */
 const withBucketInPath = (request: WireRequest): WireRequest => {
   const [, bucket] = inHost.exec(request.headers.host ?? '') ?? [];
   return bucket === undefined ? request : { ...request, path: `/${bucket}${request.path}` };
 };
 
 /**
- * The SDK's schemas omit the bucket from the path, and add the operation's name (`x-id`), which other clients do not
- * send. Operations on a part of an object are recognised by the parameter `uploadId`.
+ * The SDK's schemas omit the bucket from the path and add the operation name (`x-id`), which other clients do not send.
+ * Multipart operations are recognised by the `uploadId` parameter.
  */
 const inPath = ({ http, ...operation }: OperationModel): OperationModel => {
   const [method = 'GET', uri = '/', status = 200] = http ?? [];
@@ -24,7 +24,7 @@ const inPath = ({ http, ...operation }: OperationModel): OperationModel => {
   return { ...operation, http: [method, members.has('Bucket') ? `/{Bucket}${path}` : path, status] };
 };
 
-/** Whether any member of the answer travels in its body. */
+/** Whether any output member is sent in the response body. */
 const hasBody = ({ output }: OperationModel): boolean =>
   output.isStructSchema() &&
   [...output.structIterator()].some(([, member]) => {
@@ -32,13 +32,13 @@ const hasBody = ({ output }: OperationModel): boolean =>
     return httpHeader === undefined && httpPrefixHeaders === undefined;
   });
 
-/** For GetBucketLocation, the only answer whose root element is also its only member. */
+/** GetBucketLocation is the only response whose root element is also its only member. */
 const unwrapped = (xml: string): string => xml.replace(/<LocationConstraint>([^<]*)<\/LocationConstraint>/, '$1');
 
-/** CopyObject has the method and path of PutObject. The header `x-amz-copy-source` tells them apart. */
+/** CopyObject has the same method and path as PutObject. The `x-amz-copy-source` header distinguishes them. */
 const copy = 'CopyObject';
 
-/** REST with XML bodies as S3 speaks it. An object's bytes are the body itself. */
+/** The S3 variant of REST with XML bodies. Object data is sent as the raw body. */
 export const s3Codec = (model: ServiceModel): Codec => {
   const operations = [...model.operations].filter(([name]) => name !== copy);
   const routes = routesOf({ ...model, operations: new Map(operations.map(([name, known]) => [name, inPath(known)])) });
@@ -50,7 +50,7 @@ export const s3Codec = (model: ServiceModel): Codec => {
   };
   const xmlOf = (operation: OperationModel, members: object): Uint8Array => {
     const serializer = new XmlShapeSerializer(settings);
-    // The type requires a whole client configuration; the codec uses only what `serde` has.
+    // The type requires a full client configuration, but the codec only uses the members of `serde`.
     serializer.setSerdeContext(serde as never);
     serializer.write(operation.output, members);
     const xml = String(serializer.flush());
@@ -63,7 +63,7 @@ export const s3Codec = (model: ServiceModel): Codec => {
       request.headers['x-amz-copy-source'] ? copy : routeOf(routes, withBucketInPath(request))?.route.operation.name,
     input: async (request, operation) => {
       if (request.headers['content-encoding']?.includes('aws-chunked'))
-        throw new TypeError('the sandbox takes objects in one piece only, not as aws-chunked');
+        throw new TypeError('the sandbox does not support aws-chunked uploads');
       const payload = payloadOf(operation.input);
       return { ...(payload && { [payload[0]]: request.body }), ...readBindings(routes, withBucketInPath(request)) };
     },

@@ -1,12 +1,12 @@
 import { NormalizedSchema } from '@smithy/core/schema';
 import type { SchemaRef } from '@smithy/types';
 
-/** One operation, as the SDK client's own schema describes it. */
+/** An operation, as described by the SDK client's schema. */
 export interface OperationModel {
   readonly name: string;
   readonly input: NormalizedSchema;
   readonly output: NormalizedSchema;
-  /** Method, URI template and status of the REST protocols. */
+  /** The method, URI template and status, for REST protocols. */
   readonly http: readonly [method: string, uri: string, status: number] | undefined;
 }
 
@@ -16,14 +16,14 @@ export interface ErrorModel {
   /** `com.amazonaws.ssm#ParameterNotFound` */
   readonly shapeId: string;
   readonly name: string;
-  /** The code of the query protocols, where it differs from the shape's name. */
+  /** The error code in query protocols, which can differ from the shape name. */
   readonly queryCode: string;
   readonly status: number | undefined;
 }
 
 /**
- * What the SDK's semi-internal codecs need from their context. Their types ask for the whole configuration of a client,
- * but the codecs use only these four functions.
+ * The context for the SDK's semi-internal codecs. Their types require a full client configuration, but the codecs only
+ * use these four functions.
  */
 export const serde = {
   base64Decoder: (value: string): Uint8Array => Buffer.from(value, 'base64'),
@@ -32,10 +32,7 @@ export const serde = {
   utf8Encoder: (value: Uint8Array | string): string => Buffer.from(value).toString('utf8'),
 };
 
-/**
- * How the codecs read and write times: by the member's trait, or else by the protocol's default (5: ISO 8601, 7: epoch
- * seconds).
- */
+/** Timestamp formats: the member's trait if present, or else the protocol's default (5: ISO 8601, 7: epoch seconds). */
 export const timestamps = {
   iso: { useTrait: true, default: 5 },
   epoch: { useTrait: true, default: 7 },
@@ -84,7 +81,7 @@ const error = (tuple: Tuple): ErrorModel => {
   };
 };
 
-/** The members of an error's answer. The shape decides the name of the message member. */
+/** Returns the members of an error response. The shape determines the name of the message member. */
 export const errorMembers = (
   model: ErrorModel | undefined,
   refusal: { readonly message: string; readonly members: Readonly<Record<string, unknown>> },

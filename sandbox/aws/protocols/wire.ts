@@ -2,17 +2,17 @@ import type { NormalizedSchema } from '@smithy/core/schema';
 import type { ServiceModel } from './models.ts';
 import type { OperationModel } from './schema.ts';
 
-/** A request as bytes: what an HTTP server or the in-memory transport received. */
+/** A raw request, as received by the HTTP server or the in-memory transport. */
 export interface WireRequest {
   readonly method: string;
-  /** Path with its query, as on the request line. */
+  /** The path and query string, as on the request line. */
   readonly path: string;
-  /** Names in lower case. */
+  /** Header names are lower case. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Uint8Array;
 }
 
-/** An answer as bytes. */
+/** A raw response. */
 export interface WireResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
@@ -43,8 +43,8 @@ const NUMBER = /^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+)?$/;
 const SPECIAL = new Set(['NaN', 'Infinity', '-Infinity']);
 
 /**
- * Parses a simple value that was sent as text: in a form, a label, a query string or a header. Throws if the text does
- * not fit the schema's type.
+ * Parses a scalar that was sent as text in a form, a label, a query string or a header. Throws if the text does not
+ * match the schema's type.
  */
 export const readScalar = (schema: NormalizedSchema, value: string): unknown => {
   if (schema.isBooleanSchema()) {
@@ -57,7 +57,7 @@ export const readScalar = (schema: NormalizedSchema, value: string): unknown => 
     return Number(value);
   }
   if (schema.isTimestampSchema()) {
-    // Older tools send epoch seconds where the model says ISO 8601; AWS accepts both.
+    // Older tools send epoch seconds where the model specifies ISO 8601. AWS accepts both.
     const time = new Date(NUMBER.test(value) ? Number(value) * 1000 : value);
     if (Number.isNaN(time.getTime())) throw new TypeError(`${value} is not a timestamp`);
     return time;
@@ -66,7 +66,7 @@ export const readScalar = (schema: NormalizedSchema, value: string): unknown => 
   return value;
 };
 
-/** A simple value as the text of a header. */
+/** Formats a scalar as a header value. */
 const writeScalar = (value: unknown): string => (value instanceof Date ? value.toUTCString() : String(value));
 
 /** The method and the URL pattern of one operation. */
@@ -75,11 +75,11 @@ interface Route {
   readonly method: string;
   readonly pattern: RegExp;
   readonly labels: readonly string[];
-  /** Query parameters that the URI template itself names. */
+  /** Query parameters that are part of the URI template. */
   readonly constants: readonly string[];
 }
 
-/** A model's routes, the most specific first. */
+/** Builds a model's routes, most specific first. */
 export const routesOf = (model: ServiceModel): readonly Route[] =>
   [...model.operations.values()]
     .flatMap((operation) => (operation.http ? [route(operation, operation.http)] : []))
@@ -95,7 +95,7 @@ const route = (operation: OperationModel, [method, uri]: readonly [string, strin
   return { operation, method, pattern: new RegExp(`^${source}/?$`), labels, constants: [...template.query.keys()] };
 };
 
-/** The route that a request takes, with the text of its labels. */
+/** Finds the route that matches a request, along with its label values. */
 export const routeOf = (routes: readonly Route[], request: WireRequest) => {
   const { path, query } = splitPath(request.path);
   for (const candidate of routes) {
@@ -106,7 +106,7 @@ export const routeOf = (routes: readonly Route[], request: WireRequest) => {
   return undefined;
 };
 
-/** The members of an input that travel in the path, the query string and the headers. */
+/** Reads the input members that are bound to the path, the query string and the headers. */
 export const readBindings = (routes: readonly Route[], request: WireRequest): Record<string, unknown> => {
   const found = routeOf(routes, request);
   if (!found) throw new TypeError('no operation at this path');
@@ -126,17 +126,17 @@ export const readBindings = (routes: readonly Route[], request: WireRequest): Re
   return bound;
 };
 
-/** The member that is the whole body, if the shape has one. */
+/** Finds the member that makes up the whole body, if the shape has one. */
 export const payloadOf = (schema: NormalizedSchema): readonly [string, NormalizedSchema] | undefined =>
   schema.isStructSchema()
     ? [...schema.structIterator()].find(([, member]) => member.getMergedTraits().httpPayload)
     : undefined;
 
-/** A blob or string body as the member's value. */
+/** Converts a blob or string body to the member's value. */
 export const readPayload = (schema: NormalizedSchema, body: Uint8Array): unknown =>
   schema.isBlobSchema() ? body : text(body);
 
-/** An output's parts: status, headers, and the members that stay for the body. */
+/** Splits an output into status, headers and body members. */
 export const splitOutput = (schema: NormalizedSchema, output: Readonly<Record<string, unknown>>) => {
   const headers: Record<string, string> = {};
   const body: Record<string, unknown> = {};

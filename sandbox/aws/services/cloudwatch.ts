@@ -43,17 +43,19 @@ export {
 
 export interface Cloudwatch {
   readonly service: Service;
-  /** Starts to evaluate alarms periodically. A second call has no effect. */
+  /** Starts evaluating alarms periodically. Idempotent. */
   readonly start: () => void;
   /** Stops the periodic evaluation. */
   readonly stop: () => void;
-  /** Evaluates all metric alarms at once, in one Region or in every Region. Dark Regions are skipped. */
+  /** Evaluates all metric alarms immediately, in one Region or in every Region. Unreachable Regions are skipped. */
   readonly evaluateNow: (region?: string) => void;
-  /** Publishes metrics of AWS services themselves (`AWS/…`), which no caller may put. */
+  /** Publishes AWS service metrics (`AWS/…`), which API callers are not allowed to put. */
   readonly publish: (region: string, metrics: { Namespace: string; MetricData: readonly MetricDatum[] }) => void;
 }
 
-/** Amazon CloudWatch: metrics, and alarms that are evaluated as AWS evaluates them. Regions are isolated. */
+/**
+ * Simulates Amazon CloudWatch metrics and alarms. Alarms are evaluated the same way as in AWS. Regions are isolated.
+ */
 export const createCloudwatch = (dependencies: CloudwatchDependencies): Cloudwatch => {
   const { clock, isDark } = dependencies;
   const delays = { ...cloudwatchDelays, ...dependencies.delays };
@@ -90,7 +92,7 @@ interface Parts extends Pick<CloudwatchDependencies, 'clock' | 'history' | 'acco
   readonly put: (region: string, input: Partial<PutMetricDataCommandInput>) => void;
 }
 
-/** The operations of CloudWatch that the sandbox answers. */
+/** The CloudWatch operations that the sandbox supports. */
 const createOperations = ({ clock, history, account, home, transitions, put }: Parts): Service['operations'] => {
   const source = ({ region }: Call) => ({ store: home(region).metrics, now: clock.now() });
   const place = ({ region }: Call) => ({ home: home(region), account, now: clock.now() });

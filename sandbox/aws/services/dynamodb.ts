@@ -15,7 +15,7 @@ import {
   type Wire,
 } from './dynamodb/evaluate.ts';
 
-/** A table as CloudFormation describes it: `AWS::DynamoDB::Table` and `AWS::DynamoDB::GlobalTable` alike. */
+/** The CloudFormation properties of an `AWS::DynamoDB::Table` or `AWS::DynamoDB::GlobalTable`. */
 interface TableProperties {
   readonly TableName: string;
   readonly KeySchema: unknown;
@@ -26,11 +26,11 @@ interface TableProperties {
 export interface Dynamodb extends Service {
   /** Creates the table if it does not exist. Idempotent. */
   readonly ensureTable: (region: string, properties: TableProperties) => Promise<{ readonly arn: string }>;
-  /** An item of a Region's only table, as plain values. */
+  /** Returns an item from the Region's only table, as plain values. */
   readonly item: (region: string, key: Readonly<Record<string, string>>) => Record<string, unknown> | undefined;
-  /** A backup of a Region's only table. The returned function restores it. */
+  /** Backs up the Region's only table. The returned function restores the backup. */
   readonly save: (region: string) => () => void;
-  /** Deletes an item directly, without an API call and its permissions. */
+  /** Deletes an item directly, bypassing the API and IAM. */
   readonly forget: (region: string, key: Readonly<Record<string, string>>) => void;
 }
 
@@ -44,15 +44,15 @@ interface DynamodbDependencies {
 interface Table {
   readonly properties: TableProperties;
   readonly createdAt: number;
-  /** The key's attributes, the partition key first. */
+  /** The key attributes, partition key first. */
   readonly keys: readonly string[];
   readonly items: Map<string, Item>;
 }
 
 /**
- * DynamoDB in memory, as far as the journal and people who inspect the journal need it. A contract test compares it
- * with dynalite. Requests that it does not understand are refused, never carried out in part. Every call takes effect
- * within one turn of the event loop.
+ * An in-memory DynamoDB with the features needed to use and inspect the journal. A contract test compares it with
+ * dynalite. Unsupported requests are rejected, never partially applied. Every call takes effect within one turn of the
+ * event loop.
  */
 export const createDynamodb = ({ clock, history, account, regions }: DynamodbDependencies): Dynamodb => {
   const places = new Map(regions.map((region) => [region, new Map<string, Table>()]));

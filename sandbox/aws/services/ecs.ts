@@ -15,25 +15,25 @@ import { type Clusters, clusterKey, operationsOf, type Registered } from './ecs/
 import { Scheduler } from './ecs/scheduler.ts';
 import type { Surroundings } from './ecs/tasks.ts';
 
-/** What the owner of the services, or chance, can do. An act on a service that does not exist throws. */
+/** Controls that simulate a service owner's actions and random failures. They throw if the service does not exist. */
 export interface Ecs {
   readonly service: Service;
   /** May be changed at run time. */
   readonly delays: { -readonly [Name in keyof EcsDelays]: number };
-  /** Creates a service, in place of one of that name. Its first tasks are launched once their parameters exist. */
+  /** Creates a service, replacing any with the same name. Its first tasks are launched once their parameters exist. */
   readonly putService: (ref: ServiceRef, settings?: Partial<ServiceSettings>) => void;
   readonly removeService: (ref: ServiceRef) => void;
-  /** Changes settings without a deployment. Tasks that run stay as they are. */
+  /** Changes settings without a deployment. Running tasks are not affected. */
   readonly change: (ref: ServiceRef, settings: Partial<ServiceSettings>) => void;
-  /** Deploys another revision of the task definition, as a pipeline or Terraform does. A rollback undoes that. */
+  /** Deploys a new task definition revision, as a pipeline or Terraform would. A rollback reverts it. */
   readonly release: (ref: ServiceRef, revision: Partial<Revision>) => void;
-  /** Rolls back the deployment that is under way, as an alarm of the service does. */
+  /** Rolls back the deployment in progress, as a deployment alarm would. */
   readonly rollBack: (ref: ServiceRef) => void;
-  /** Every task dies. Their successors read the parameters again, without a new deployment. */
+  /** Kills every task. The replacement tasks read the parameters again, without a new deployment. */
   readonly killTasks: (ref: ServiceRef) => void;
-  /** The true state, which reads show later. Undefined if the service does not exist. */
+  /** The actual state, which API reads only reflect after a delay. Undefined if the service does not exist. */
   readonly stateOf: (ref: ServiceRef) => ServiceState | undefined;
-  /** Ends what every task runs. That is no event of the world, so the history gets no entry. */
+  /** Stops the workload of every task. This is not a simulated event, so it is not recorded in the history. */
   readonly stop: () => Promise<void>;
 }
 
@@ -46,7 +46,9 @@ interface EcsDependencies {
   readonly delays?: Partial<EcsDelays> | undefined;
 }
 
-/** Amazon ECS of every Region: services with rolling deployments, whose tasks read Parameter Store when they start. */
+/**
+ * Simulates Amazon ECS in every Region: services with rolling deployments, whose tasks read Parameter Store at startup.
+ */
 export const createEcs = (dependencies: EcsDependencies): Ecs => {
   const clusters: Clusters = new Map();
   const delays = { ...usualEcsDelays, ...dependencies.delays };
@@ -88,7 +90,7 @@ export const createEcs = (dependencies: EcsDependencies): Ecs => {
   };
 };
 
-/** How often what is due in a dark Region looks whether the Region is back. */
+/** How often a pending callback checks whether its unreachable Region has recovered. */
 const darkLookMs = 1000;
 
 const surroundingsOf = (

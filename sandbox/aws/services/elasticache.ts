@@ -33,19 +33,22 @@ interface GlobalSpec {
   readonly secondaries: readonly ClusterRef[];
 }
 
-/** ElastiCache in all Regions, with controls that only the sandbox has. */
+/** ElastiCache in all Regions, plus sandbox-only controls. */
 export interface ElastiCache {
   readonly service: Service;
-  /** EC2 and KMS, as far as a new cluster needs them. */
+  /** The parts of EC2 and KMS that a new cluster depends on. */
   readonly neighbours: readonly Service[];
   /** Both may be changed at run time. */
   readonly delays: Delays;
   readonly behaviour: Behaviour;
-  /** Adds an `available` replication group, or a cluster of the spec's `kind`; throws if the Region has one of that id. */
+  /**
+   * Adds an `available` replication group, or a cluster of the spec's `kind`. Throws if the id is already in use in the
+   * Region.
+   */
   readonly addReplicationGroup: (spec: ClusterSpec) => void;
-  /** Adds an `available` Global Datastore of existing replication groups. Does not change the backing. */
+  /** Adds an `available` Global Datastore made up of existing replication groups. Does not affect the data plane. */
   readonly addGlobalReplicationGroup: (spec: GlobalSpec) => void;
-  /** Changes what the API says about a replication group. Does not change the backing. */
+  /** Changes what the API reports for a replication group. Does not affect the data plane. */
   readonly changeReplicationGroup: (
     cluster: ClusterRef,
     changes: Pick<
@@ -61,24 +64,28 @@ export interface ElastiCache {
       | 'userGroups'
     >,
   ) => void;
-  /** Scales out an `available` cluster with cluster mode and no Global Datastore. Its keys stay, on new nodes. */
+  /**
+   * Scales out an `available` cluster that has cluster mode enabled and is not in a Global Datastore. Its keys move to
+   * new nodes.
+   */
   readonly addShard: (cluster: ClusterRef) => Promise<void>;
-  /** A cluster of any kind as it was created, or undefined if it does not exist. */
+  /** Returns the spec of a cluster of any kind, or undefined if it does not exist. */
   readonly cluster: (cluster: ClusterRef) => ClusterSpec | undefined;
-  /** Its status, in the words for a replication group. */
+  /** Returns a cluster's status, using the status values of a replication group. */
   readonly status: (cluster: ClusterRef) => string | undefined;
-  /** The true state, from which a Region's view may differ. Undefined once the group is deleted. */
+  /** The actual state, which can differ from a Region's view. Undefined once the group is deleted. */
   readonly truth: (id: string) => Group | undefined;
-  /** The state as a Region sees it, or undefined if the Region does not see the group. */
+  /** The state that a Region reports, or undefined if the group is not visible there. */
   readonly view: (id: string, region: string) => Group | undefined;
-  /** The member that takes writes now, according to the model. */
+  /** The member that currently accepts writes, according to the model. */
   readonly writer: (id: string) => ClusterRef | undefined;
-  /** Ends a `modifying` status that `behaviour` caused to stay. */
+  /** Clears a `modifying` status that is stuck because of `behaviour`. */
   readonly settle: (id: string) => void;
 }
 
 /**
- * A model of Global Datastores. Time comes from the clock, data from the backing, and reachability from the network.
+ * Simulates Global Datastores. Time comes from the clock, data from the data plane (`backing`), and reachability from
+ * the network.
  */
 export const createElasticache = (options: ElastiCacheOptions): ElastiCache => {
   const core: Core = {

@@ -8,21 +8,24 @@ import type { Clock } from '../../clock.ts';
 import type { History } from '../../history.ts';
 import { AwsError, type Call, type Service } from '../service.ts';
 
-/** What an event must contain: for each member that the pattern names, one of the listed values. Of a list in the event, one item must match. */
+/**
+ * An event pattern. Each member in the pattern must match one of the listed values. If the event has a list, one item
+ * must match.
+ */
 export interface Pattern {
   readonly [member: string]: readonly Wanted[] | Pattern;
 }
 
-/** In a `wildcard`, `*` is any text. Only the templates of earlier releases have one. */
+/** In a `wildcard`, `*` matches any text. Only templates from earlier releases use wildcards. */
 type Wanted = string | { readonly prefix: string } | { readonly suffix: string } | { readonly wildcard: string };
 
-/** An `AWS::Events::Rule` on the default bus. Each event that matches invokes the function. */
+/** An `AWS::Events::Rule` on the default bus. Each matching event invokes the function. */
 interface Rule {
   readonly region: string;
   readonly arn: string;
   readonly pattern: Pattern;
   readonly functionArn: string;
-  /** What the function gets in place of the event. */
+  /** A constant input that the function receives instead of the event. */
   readonly input?: unknown;
 }
 
@@ -30,7 +33,7 @@ export interface Events {
   readonly service: Service;
   readonly putRule: (rule: Rule) => void;
   readonly removeRule: (arn: string) => void;
-  /** An event of an AWS service. */
+  /** Emits an AWS service event. */
   readonly emit: (region: string, event: { readonly source: string } & Readonly<Record<string, unknown>>) => void;
 }
 
@@ -59,8 +62,8 @@ const fits = (event: unknown, pattern: Pattern): boolean =>
   });
 
 /**
- * Amazon EventBridge: the default bus of each Region, with its rules. Events put on the bus are recorded in the
- * history.
+ * Simulates Amazon EventBridge: each Region's default bus and its rules. Events that are put on the bus are recorded in
+ * the history.
  */
 export const createEvents = ({ clock, history, deliver }: EventsDependencies): Events => {
   const rules = new Map<string, Rule>();
@@ -74,7 +77,7 @@ export const createEvents = ({ clock, history, deliver }: EventsDependencies): E
     const failure = complaint(entry);
     if (failure) return failure;
     const id = uuid();
-    // For a bus that does not exist, EventBridge accepts the event, returns an id, and loses the event.
+    // If the bus does not exist, EventBridge accepts the event and returns an id, but drops the event.
     if (!isDefaultBus(entry)) return { EventId: id };
     const {
       Source: source,
@@ -121,7 +124,7 @@ const isJsonObject = (text: string): boolean => {
   }
 };
 
-/** Why EventBridge would reject this one entry while it accepts the others. */
+/** Returns the error if EventBridge would reject this individual entry. */
 const complaint = (entry: PutEventsRequestEntry): PutEventsResultEntry | undefined => {
   if (!entry.Source) return refuse('Source');
   if (!entry.DetailType) return refuse('DetailType');
@@ -132,7 +135,7 @@ const complaint = (entry: PutEventsRequestEntry): PutEventsResultEntry | undefin
   return undefined;
 };
 
-/** Refuses a request with more or fewer entries than PutEvents accepts. */
+/** Rejects a request with too many or too few entries. */
 const checkRequest = (entries: readonly PutEventsRequestEntry[]): void => {
   if (entries.length < 1 || entries.length > MAX_ENTRIES)
     throw new AwsError(

@@ -12,7 +12,7 @@ import type {
 import type { FunctionSpec, LambdaRuntime } from '../../lambda.ts';
 import { AwsError, type Call, type Service } from '../service.ts';
 
-/** AWS Lambda: describes and invokes the functions that were deployed. */
+/** Simulates the AWS Lambda API: describes and invokes the deployed functions. */
 export const createLambdaService = ({ runtime }: { readonly runtime: LambdaRuntime }): Service => {
   const find = (nameOrArn: string | undefined, { region, account }: Call): FunctionSpec => {
     const spec = runtime.find(nameOrArn ?? '', region);
@@ -62,11 +62,11 @@ export const createLambdaService = ({ runtime }: { readonly runtime: LambdaRunti
   return {
     id: 'lambda',
     operations: {
-      // The default quota of an account: https://docs.aws.amazon.com/lambda/latest/dg/gettingstarted-limits.html
+      // The default account quota: https://docs.aws.amazon.com/lambda/latest/dg/gettingstarted-limits.html
       GetAccountSettings: (): GetAccountSettingsResponse => ({
         AccountLimit: { ConcurrentExecutions: 1000, UnreservedConcurrentExecutions: 1000 },
       }),
-      // A function of the sandbox has every alias and version, as for `Invoke`.
+      // As with `Invoke`, every alias and version of a sandbox function exists.
       GetAlias: ({ FunctionName, Name }: GetAliasRequest, call: Call) => ({
         AliasArn: `${find(FunctionName, call).arn}:${Name}`,
         Name,
@@ -87,12 +87,12 @@ export const createLambdaService = ({ runtime }: { readonly runtime: LambdaRunti
   };
 };
 
-/** A payload with the `transformToString` of the SDK's blobs. On the wire, only the bytes are sent. */
+/** Builds a payload with the `transformToString` method of SDK blobs. Only the bytes are sent on the wire. */
 const response = (text: string): InvocationResponse['Payload'] =>
   Object.assign(new Uint8Array(Buffer.from(text)), { transformToString: () => text });
 
 /**
- * A function as GetFunctionConfiguration shows it:
+ * Describes a function as GetFunctionConfiguration does:
  * https://docs.aws.amazon.com/lambda/latest/api/API_FunctionConfiguration.html
  */
 const describeFunction = (spec: FunctionSpec): FunctionConfiguration => ({

@@ -18,16 +18,19 @@ interface LogLine {
 
 export interface Logs {
   readonly service: Service;
-  /** Creates the group if it does not exist. A given retention replaces the earlier one. CloudFormation uses this. */
+  /** Creates the group if it does not exist, and updates its retention if one is specified. Used by CloudFormation. */
   readonly ensureGroup: (region: string, group: string, retentionInDays?: number) => void;
-  /** Appends one line now. Creates the group if it does not exist, as Lambda does. */
+  /** Appends a line with the current time. Creates the group if it does not exist, as Lambda does. */
   readonly write: (line: LogLine) => void;
 }
 
-/** About how many lines a group keeps. Older lines are dropped, so that a long run does not exhaust the memory. */
+/**
+ * The approximate number of lines that a group retains. Older lines are dropped, so that a long run does not run out of
+ * memory.
+ */
 const MAX_EVENTS = 20_000;
 
-/** CloudWatch Logs: what the functions and the workflow logged, and a search over it. */
+/** Simulates CloudWatch Logs: stores and searches the logs of the functions and the workflow. */
 export const createLogs = ({ clock, history, account }: { clock: Clock; history: History; account: string }): Logs => {
   const groups = new Map<string, Group>();
   let count = 0;
@@ -88,7 +91,7 @@ const page = <Item>(items: readonly Item[], { token, size }: { token: string | u
   return { items: items.slice(start, end), ...(end < items.length && { nextToken: String(end) }) };
 };
 
-/** The group that a FilterLogEvents request names, by name or by ARN. */
+/** Finds the group that a FilterLogEvents request specifies by name or ARN. */
 const namedGroup = (input: FilterLogEventsCommandInput, groups: readonly Group[]): Group => {
   const { logGroupName, logGroupIdentifier } = input;
   if ((logGroupName === undefined) === (logGroupIdentifier === undefined))
@@ -99,7 +102,7 @@ const namedGroup = (input: FilterLogEventsCommandInput, groups: readonly Group[]
   return group;
 };
 
-/** Lines between two times (both inclusive) that match the pattern, the oldest first. */
+/** Returns the matching lines between two times (both inclusive), oldest first. */
 const filterLogEvents = (input: FilterLogEventsCommandInput, group: Group): FilterLogEventsResponse => {
   const {
     startTime = 0,

@@ -26,19 +26,25 @@ export type { PublishedZone } from './route53/zone.ts';
 
 export interface Route53 extends Service {
   readonly delays: HealthCheckDependencies['delays'];
-  /** Creates a zone with its NS and SOA records, which the DNS servers know at once. */
+  /** Creates a zone with its NS and SOA records, which propagate immediately. */
   readonly createZone: (properties: ZoneProperties) => void;
-  /** Creates or replaces record sets in one batch that is INSYNC at once, as CloudFormation waits for that. */
+  /**
+   * Creates or replaces record sets in one batch that is INSYNC immediately, because CloudFormation waits for that
+   * status.
+   */
   readonly ensureRecords: (zone: string, sets: readonly ResourceRecordSet[]) => void;
   readonly ensureHealthCheck: (spec: HealthCheckSpec) => void;
   /**
-   * What the DNS servers answer from: each zone as of its newest batch that is INSYNC. Of a failover pair it has only the
-   * set that answers.
+   * Returns the data that the DNS servers serve: each zone as of its latest INSYNC batch. Only the active record set of
+   * a failover pair is included.
    */
   readonly published: () => readonly PublishedZone[];
 }
 
-/** Route 53's control plane, which runs in us-east-1. Its data plane is `published`, which no outage affects. */
+/**
+ * Simulates the Route 53 control plane, which runs in us-east-1. The data plane is `published`, which outages do not
+ * affect.
+ */
 export const createRoute53 = (dependencies: HealthCheckDependencies): Route53 => {
   const { history, delays } = dependencies;
   const zones = new Map<string, Zone>();
@@ -118,7 +124,7 @@ const describeZone = (zone: Zone): GetHostedZoneResponse => ({
 });
 
 /**
- * All protections from a record name on, in one page.
+ * Lists all protections starting at a record name, in a single page.
  * https://docs.aws.amazon.com/Route53/latest/APIReference/API_ListResourceRecordSetProtections.html
  */
 const listProtections = (

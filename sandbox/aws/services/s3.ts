@@ -20,16 +20,16 @@ export interface S3 {
   /** May be changed at run time. */
   readonly delays: Buckets['delays'];
   readonly anonymous: AnonymousReads;
-  /** Creates a bucket, or changes its settings. */
+  /** Creates a bucket or updates its settings. */
   readonly ensureBucket: (spec: BucketSpec) => void;
   readonly setBucketPolicy: (bucket: string, document: unknown) => void;
   readonly regionOf: (bucket: string) => string | undefined;
-  /** Those of the given actions that the bucket's policy does not allow a service's principal. */
+  /** Returns the actions, out of those given, that the bucket policy does not allow for a service principal. */
   readonly refused: (place: Place, service: string, actions: readonly string[]) => readonly string[];
   /** The current content, or undefined if there is no object. */
   readonly read: (place: Place) => Content | undefined;
   readonly write: (place: Place, content: Content) => void;
-  /** Pretends that the objects whose keys begin with this one were written earlier. */
+  /** Backdates the objects whose keys start with this key. */
   readonly backdate: (place: Place, ms: number) => void;
 }
 
@@ -37,7 +37,7 @@ export const createS3 = (options: S3Options): S3 => {
   const buckets = new Buckets(options);
   const bucketOf = (name: string) => {
     const bucket = buckets.find(name);
-    if (!bucket) throw new RangeError(`no bucket called ${name}`);
+    if (!bucket) throw new RangeError(`no bucket named ${name}`);
     return bucket;
   };
   return {

@@ -4,7 +4,7 @@ import type { Clock } from '../../clock.ts';
 import { AwsError, type Call, type Service } from '../service.ts';
 
 interface SecretsManager extends Service {
-  /** Stores a secret's value in one Region, by its name or complete ARN. Returns the ARN. No earlier value is kept. */
+  /** Stores a secret value in one Region, by name or full ARN, and returns the ARN. Earlier values are not retained. */
   readonly putSecret: (region: string, id: string, value: string) => string;
 }
 
@@ -16,7 +16,9 @@ interface Secret {
   readonly createdAt: number;
 }
 
-/** Reads secrets by name, by ARN, or by ARN without its six random characters. Values never reach the history. */
+/**
+ * Reads secrets by name, by ARN, or by ARN without the six-character suffix. Values are never written to the history.
+ */
 export const createSecretsManager = ({ clock, account }: { clock: Clock; account: string }): SecretsManager => {
   const regions = new Map<string, Map<string, Secret>>();
   const getSecretValue = (request: GetSecretValueRequest, { region }: Call): GetSecretValueResponse => {
@@ -53,7 +55,8 @@ export const createSecretsManager = ({ clock, account }: { clock: Clock; account
 };
 
 /**
- * A secret's ARN. AWS chooses the last six characters at random; here they are derived from the Region and the name.
+ * Builds a secret's ARN. AWS chooses the last six characters at random, but the sandbox derives them from the Region
+ * and the name.
  */
 export const secretArn = ({ region, account, name }: { region: string; account: string; name: string }): string =>
   `arn:aws:secretsmanager:${region}:${account}:secret:${name}-${digest(`${region} ${name}`).slice(0, 6)}`;

@@ -4,8 +4,8 @@ import { createOperations, createTopics } from './sns/operations.ts';
 import { allowsPublication, type Content, checkSubject, defaultPolicy, type Topic } from './sns/publication.ts';
 
 /**
- * Amazon SNS: topics and their policies. Every accepted message is a `page` entry in the history. Those for the pager and
- * the chat repeat a page in another form, and are `notice` entries. Nothing is delivered.
+ * Simulates Amazon SNS topics and their policies. Each accepted message becomes a `page` entry in the history. Messages
+ * for the pager and chat topics repeat a page in another format, so they become `notice` entries. Nothing is delivered.
  */
 export const createSns = ({ history, account }: SnsDependencies): Sns => {
   let count = 0;
@@ -48,7 +48,7 @@ interface SnsDependencies {
   readonly account: string;
 }
 
-/** A message that an AWS service publishes in its own name. */
+/** A message that an AWS service principal publishes. */
 interface ServicePublication {
   readonly topicArn: string;
   readonly subject?: string;
@@ -66,17 +66,20 @@ export type PublicationRight = Pick<
 
 export interface Sns {
   readonly service: Service;
-  /** Creates a topic, or updates the topic of that name. Returns the ARN. CloudFormation uses this. */
+  /** Creates or updates a topic and returns its ARN. Used by CloudFormation. */
   readonly ensureTopic: (region: string, name: string) => string;
-  /** Replaces the topic's policy, the default one included, as `AWS::SNS::TopicPolicy` does. */
+  /** Replaces the topic policy, including the default policy, as `AWS::SNS::TopicPolicy` does. */
   readonly setTopicPolicy: (topicArn: string, policy: unknown) => void;
   /**
    * Adds a subscription and returns its ARN. An existing subscription of the same protocol and endpoint is returned
    * instead.
    */
   readonly subscribe: (topicArn: string, subscription: { protocol: string; endpoint: string }) => string;
-  /** Whether the topic's policy lets this service publish for this source. */
+  /** Whether the topic policy allows this service to publish for this source. */
   readonly mayPublish: (right: PublicationRight) => boolean;
-  /** Publishes for a service if the topic's policy allows it. Otherwise logs that in the history and returns false. */
+  /**
+   * Publishes on behalf of a service if the topic policy allows it. Otherwise, records the failure in the history and
+   * returns false.
+   */
   readonly publishFromService: (publication: ServicePublication) => boolean;
 }

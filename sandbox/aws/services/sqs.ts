@@ -15,7 +15,7 @@ interface QueueSpec {
   readonly visibilityMs: number;
 }
 
-/** An `AWS::Lambda::EventSourceMapping`: Lambda polls the queue in the function's role, for one message at a time. */
+/** An `AWS::Lambda::EventSourceMapping`: Lambda polls the queue with the function's role, one message at a time. */
 interface Mapping {
   readonly queueArn: string;
   readonly functionArn: string;
@@ -23,13 +23,15 @@ interface Mapping {
   readonly timeoutMs: number;
 }
 
-/** How messages reach functions. It may be changed at any time. By default each arrives once, when it is due. */
+/**
+ * Controls message delivery, and can be changed at any time. By default, each message is delivered once and on time.
+ */
 export interface QueueBehaviour {
-  /** The share of messages that arrive twice, from 0 to 1. */
+  /** The fraction of messages that are delivered twice, from 0 to 1. */
   duplicate: number;
-  /** Each delivery is late by a random time of up to this many milliseconds. */
+  /** Each delivery is delayed by a random time of up to this many milliseconds. */
   lateMs: number;
-  /** The Regions in which Lambda polls no queue. Their messages wait, until they expire. */
+  /** The Regions where Lambda has stopped polling. Their messages remain queued until they expire. */
   readonly stalled: Set<string>;
 }
 
@@ -37,7 +39,7 @@ export interface Sqs {
   readonly service: Service;
   readonly behaviour: QueueBehaviour;
   readonly putQueue: (queue: QueueSpec) => void;
-  /** Throws if Lambda would refuse the mapping. */
+  /** Throws if Lambda would reject the mapping. */
   readonly putMapping: (mapping: Mapping) => void;
   /** Deletes a queue with its messages and its mapping. */
   readonly removeQueue: (arn: string) => void;
@@ -63,7 +65,7 @@ interface Message {
 const polling = ['sqs:ReceiveMessage', 'sqs:DeleteMessage', 'sqs:GetQueueAttributes'];
 const pollAgainMs = 5_000;
 
-/** SQS, as far as it is a timer for a function: delayed messages, and Lambda's delivery of them. */
+/** Simulates the parts of SQS that act as a timer for a function: delayed messages and their delivery to Lambda. */
 export const createSqs = ({ clock, network, random, authorize, lambda }: Dependencies): Sqs => {
   const queues = new Map<string, QueueSpec>();
   const mappings = new Map<string, Mapping>();
@@ -115,9 +117,9 @@ export const createSqs = ({ clock, network, random, authorize, lambda }: Depende
     putQueue: (queue) => void queues.set(queue.arn, queue),
     putMapping: (mapping) => {
       const denied = deniedTo(mapping);
-      if (denied) throw new Error(`the role of the function may not call ${denied} on the queue`);
+      if (denied) throw new Error(`the function's role is not allowed to call ${denied} on the queue`);
       if ((queues.get(mapping.queueArn)?.visibilityMs ?? 0) < mapping.timeoutMs)
-        throw new Error('the visibility timeout of the queue is less than the timeout of the function');
+        throw new Error('the queue visibility timeout is less than the function timeout');
       mappings.set(mapping.queueArn, mapping);
     },
     removeQueue: (arn) => {

@@ -20,18 +20,20 @@ import { currentVersion, type StoredParameter, type Version } from './ssm/versio
 
 export interface Ssm extends Service {
   /**
-   * A parameter's current value in one Region, decrypted, or undefined if it does not exist. Only for the sandbox
-   * itself.
+   * Returns a parameter's current decrypted value in one Region, or undefined if it does not exist. For internal use by
+   * the sandbox.
    */
   readonly value: (region: string, name: string) => string | undefined;
-  /** `contendedWrites`: how many of the next writes meet another writer, and are refused. May be changed at run time. */
+  /**
+   * `contendedWrites` is the number of upcoming writes that are rejected because of a concurrent update. Can be changed
+   * at run time.
+   */
   readonly behaviour: { contendedWrites: number };
 }
 
 /**
- * Parameter Store of every Region. It has no compare-and-set, only `Overwrite` and the version that PutParameter
- * returns.
- * https://docs.aws.amazon.com/systems-manager/latest/APIReference/API_PutParameter.html
+ * Simulates Parameter Store in every Region. There is no compare-and-set, only `Overwrite` and the version that
+ * PutParameter returns. https://docs.aws.amazon.com/systems-manager/latest/APIReference/API_PutParameter.html
  */
 export const createSsm = (dependencies: SsmDependencies): Ssm => {
   const store = new ParameterStore(dependencies);
@@ -71,7 +73,7 @@ const getParameter = (found: GetParameterResult['Parameter']): GetParameterResul
   return { Parameter: found };
 };
 
-/** The versions that are kept, oldest first. */
+/** Returns the retained versions, oldest first. */
 const historyOf = (all: readonly StoredParameter[], request: GetParameterHistoryRequest): GetParameterHistoryResult => {
   const found = all.find(({ name }) => name === request.Name);
   if (!found) throw notFound();
@@ -81,7 +83,7 @@ const historyOf = (all: readonly StoredParameter[], request: GetParameterHistory
   return { Parameters: items.map((version) => toHistory(found, version, { decrypt })), ...next };
 };
 
-/** A missing parameter or version is listed in `InvalidParameters`, and does not fail the request. */
+/** A missing parameter or version is listed in `InvalidParameters` and does not fail the request. */
 const getParameters = (store: ParameterStore, request: GetParametersRequest, region: string): GetParametersResult => {
   const { Names: names = [], WithDecryption: decrypt = false } = request;
   if (names.length > 10) throw constraint('names', `[${names.join(', ')}]`, 'have length less than or equal to 10');
@@ -128,8 +130,8 @@ const lenient = <T>(read: () => T): T | undefined => {
 };
 
 /**
- * One page of a list sorted by name. The token names the last item returned, so items may be added or deleted between
- * pages.
+ * Returns one page of a list that is sorted by name. The token identifies the last item returned, so items can be added
+ * or deleted between pages.
  */
 const page = <T>(
   items: readonly T[],

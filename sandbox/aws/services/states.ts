@@ -24,17 +24,20 @@ export interface States {
   readonly service: Service;
   /** Creates or replaces a state machine, for CloudFormation. Returns the ARN. Throws `InvalidDefinition`. */
   readonly createStateMachine: (spec: MachineSpec) => string;
-  /** Deletes a state machine. Its executions continue to their end. */
+  /** Deletes a state machine. Its executions run to completion. */
   readonly deleteStateMachine: (arn: string) => void;
   /** Resolves with an execution's outcome once it has ended. Throws if no execution has that ARN. */
   readonly settled: (executionArn: string) => Promise<Outcome>;
-  /** The ARN of the state machine whose execution waits for this token. IAM authorises SendTask… on this ARN. */
+  /**
+   * Returns the ARN of the state machine whose execution is waiting for this token. IAM authorises SendTask… against
+   * this ARN.
+   */
   readonly stateMachineOf: (taskToken: string) => string | undefined;
   /** Aborts every execution and resolves when all have ended. */
   readonly stop: () => Promise<void>;
 }
 
-/** AWS Step Functions: Standard workflows of all Regions. Regions are isolated. */
+/** Simulates AWS Step Functions Standard workflows in all Regions. Regions are isolated. */
 export const createStates = (dependencies: StatesDependencies): States => {
   const machines = new Machines();
   const executions = new Executions(dependencies);

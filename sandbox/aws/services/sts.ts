@@ -15,7 +15,7 @@ const identity = ({ account, principal }: Call): Identity => {
   };
 };
 
-/** AWS STS, as far as GetCallerIdentity needs it. */
+/** Simulates AWS STS. Only GetCallerIdentity is supported. */
 export const createSts = (): { readonly service: Service } => ({
   service: {
     id: 'sts',

@@ -19,8 +19,8 @@ const Rule = z.strictObject({
 });
 
 /**
- * The sandbox runs no lifecycle rules. Rules for the current version of an object are refused, because their effect
- * would be missing.
+ * The sandbox does not run lifecycle rules. Rules for current object versions are rejected, because ignoring them would
+ * change behaviour.
  */
 const Lifecycle = z.strictObject({
   Rules: z.array(
@@ -38,7 +38,7 @@ const Lifecycle = z.strictObject({
 });
 
 /**
- * ElastiCache reads and writes only objects with SSE-S3 encryption (user guide "Seeding a new cluster with an
+ * ElastiCache can only read and write objects with SSE-S3 encryption (user guide, "Seeding a new cluster with an
  * externally created backup").
  */
 const Encryption = z.strictObject({

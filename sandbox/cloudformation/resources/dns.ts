@@ -3,7 +3,7 @@ import { resourceType } from '../resource-type.ts';
 
 const ignored = z.unknown().optional();
 
-/** The interval and the threshold are part of the sandbox's one delay of health checks. */
+/** The sandbox models the interval and the threshold as a single health check delay. */
 export const healthCheck = resourceType(
   z.strictObject({
     HealthCheckConfig: z.strictObject({

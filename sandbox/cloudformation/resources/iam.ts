@@ -39,9 +39,9 @@ export const iamRole = resourceType(
     Path: z.string().default('/'),
     Policies: z.array(InlinePolicy).default([]),
     ManagedPolicyArns: z.array(z.string()).default([]),
-    // The sandbox does not have the account's own policy, so a role may do here what its boundary forbids in AWS.
+    // The sandbox does not have the boundary policy, so a role can perform actions that its boundary would deny in AWS.
     PermissionsBoundary: z.string().optional(),
-    // These properties do not change what the role may do.
+    // These properties do not affect the role's permissions.
     Description: z.string().optional(),
     MaxSessionDuration: z.number().optional(),
     Tags: z.unknown().optional(),
@@ -75,10 +75,10 @@ const actions: Readonly<Record<string, readonly string[]>> = {
   AWSXRayDaemonWriteAccess: ['xray:PutTraceSegments', 'xray:PutTelemetryRecords'],
 };
 
-/** The document of a managed policy: one of AWS's policies that the sandbox knows, or a deployed one. */
+/** Returns the document of a managed policy: either a supported AWS managed policy or a deployed policy. */
 const managedPolicy = (arn: string, { policies }: Pick<Targets, 'policies'>): unknown => {
   const granted = arn.startsWith('arn:aws:iam::aws:policy/') ? actions[arn.split('/').at(-1) ?? ''] : undefined;
   const document = granted ? { Statement: [{ Effect: 'Allow', Action: granted, Resource: '*' }] } : policies.get(arn);
-  if (!document) throw new Error(`ManagedPolicyArns: the sandbox does not know ${arn}`);
+  if (!document) throw new Error(`ManagedPolicyArns: the sandbox does not support ${arn}`);
   return document;
 };

@@ -16,7 +16,7 @@ export const lambdaFunction = resourceType(
     MemorySize: z.number().default(128),
     LoggingConfig: z.looseObject({ LogGroup: z.string().optional() }).optional(),
     VpcConfig: z.looseObject({ SubnetIds: z.array(z.string()).min(1) }).optional(),
-    // These properties change nothing that the sandbox shows of a function.
+    // These properties have no effect in the sandbox.
     Architectures: ignored,
     Description: ignored,
     EphemeralStorage: ignored,
@@ -29,7 +29,7 @@ export const lambdaFunction = resourceType(
     const { targets, region, account } = context;
     const { Code, Handler, Role, Timeout, MemorySize } = properties;
     const codeDirectory = context.asset(Code.S3Key);
-    if (!codeDirectory) throw new Error(`Code.S3Key: no asset of the assembly has the key ${Code.S3Key}`);
+    if (!codeDirectory) throw new Error(`Code.S3Key: the assembly has no asset with the key ${Code.S3Key}`);
     const refusal = 'The role defined for the function cannot be assumed by Lambda.';
     targets.trusts.check(Role, { service: 'lambda.amazonaws.com', refusal });
 
@@ -61,7 +61,7 @@ const functionOf = (nameOrArn: string, { targets, region }: DeployContext) => {
 export const lambdaEventInvokeConfig = resourceType(
   z.strictObject({
     FunctionName: z.string(),
-    Qualifier: z.literal('$LATEST', 'the sandbox runs $LATEST only'),
+    Qualifier: z.literal('$LATEST', 'the sandbox only runs $LATEST'),
     MaximumRetryAttempts: z.number().optional(),
     MaximumEventAgeInSeconds: z.number().optional(),
   }),

@@ -20,7 +20,7 @@ export const queue = resourceType(
   },
 );
 
-/** Every call in the sandbox counts as one with TLS, so this statement never applies. */
+/** The sandbox treats every call as using TLS, so this statement never applies. */
 const DenyWithoutTls = z.looseObject({
   Effect: z.literal('Deny'),
   Condition: z.strictObject({ Bool: z.strictObject({ 'aws:SecureTransport': z.literal('false') }) }),
@@ -33,7 +33,7 @@ export const queuePolicy = resourceType(
 
 export const eventSourceMapping = resourceType(
   z.strictObject({
-    EventSourceArn: z.string().regex(/^arn:aws:sqs:/, 'the sandbox polls queues only'),
+    EventSourceArn: z.string().regex(/^arn:aws:sqs:/, 'the sandbox only polls SQS queues'),
     FunctionName: z.string(),
     BatchSize: z.literal(1, 'the sandbox delivers one message at a time'),
     Tags: ignored,

@@ -3,7 +3,7 @@ import { resourceType } from '../resource-type.ts';
 
 const ignored = z.unknown().optional();
 
-/** The sandbox does not simulate backups, time to live or encryption of tables. */
+/** The sandbox does not simulate table backups, TTL or encryption. */
 export const table = resourceType(
   z.strictObject({
     TableName: z.string().optional(),
@@ -38,7 +38,7 @@ export const logGroup = resourceType(
   },
 );
 
-/** Nothing draws it. */
+/** Dashboards are accepted but not rendered. */
 export const dashboard = resourceType(
   z.strictObject({ DashboardName: z.string(), DashboardBody: z.string(), Tags: ignored }),
   ({ DashboardName }) => ({ ref: DashboardName }),

@@ -17,9 +17,9 @@ export const stateMachine = resourceType(
     DefinitionString: z.string(),
     DefinitionSubstitutions: z.record(z.string(), z.coerce.string()).default({}),
     RoleArn: z.string(),
-    StateMachineType: z.literal('STANDARD', 'the sandbox runs Standard workflows only').default('STANDARD'),
+    StateMachineType: z.literal('STANDARD', 'the sandbox only runs Standard workflows').default('STANDARD'),
     TracingConfiguration: z.looseObject({ Enabled: z.boolean().optional() }).optional(),
-    // The sandbox keeps the history of every execution, but sends none of it to CloudWatch Logs.
+    // The sandbox keeps every execution's history, but does not send it to CloudWatch Logs.
     LoggingConfiguration: z.unknown().optional(),
     Tags: z.unknown().optional(),
   }),
@@ -42,10 +42,11 @@ export const stateMachine = resourceType(
 );
 
 const Target = z.strictObject({
-  Arn: z.string().regex(/^arn:aws:(lambda|states):/, 'the sandbox schedules functions and state machines only'),
+  Arn: z.string().regex(/^arn:aws:(lambda|states):/, 'the sandbox only schedules functions and state machines'),
   RoleArn: z.string(),
   Input: z.string().optional(),
-  // Needed only if the target does not answer, and here it always does. Lambda itself retries what it accepted.
+  // Only relevant if the target does not respond, which never happens in the sandbox. Lambda retries accepted
+  // invocations itself.
   RetryPolicy: z.unknown().optional(),
   DeadLetterConfig: z.unknown().optional(),
 });
@@ -55,7 +56,7 @@ export const schedule = resourceType(
     Name: z.string().max(64).optional(),
     GroupName: z.string().default('default'),
     ScheduleExpression: z.string(),
-    FlexibleTimeWindow: z.looseObject({ Mode: z.literal('OFF', 'the sandbox has no flexible time windows') }),
+    FlexibleTimeWindow: z.looseObject({ Mode: z.literal('OFF', 'the sandbox does not support flexible time windows') }),
     Target,
     State: z.enum(['ENABLED', 'DISABLED']).default('ENABLED'),
     Description: z.string().optional(),
@@ -96,9 +97,10 @@ export const eventRule = resourceType(
     Targets: z.tuple([
       z.strictObject({
         Id: z.string(),
-        Arn: z.string().regex(/^arn:aws:lambda:/, 'the rules of the sandbox invoke functions only'),
+        Arn: z.string().regex(/^arn:aws:lambda:/, 'the sandbox only supports Lambda targets'),
         Input: z.string().optional(),
-        // Needed only if Lambda does not answer, and here it always does. Lambda itself retries what it accepted.
+        // Only relevant if Lambda does not respond, which never happens in the sandbox. Lambda retries accepted
+        // invocations itself.
         RetryPolicy: z.unknown().optional(),
       }),
     ]),
@@ -113,7 +115,7 @@ export const eventRule = resourceType(
   },
 );
 
-/** The properties are the members of the API's request. CloudWatch itself refuses invalid ones. */
+/** The properties match the members of the API request. The simulated CloudWatch rejects invalid ones. */
 const Alarm = z.looseObject({ AlarmName: z.string().optional() });
 
 const put = (operation: 'PutMetricAlarm' | 'PutCompositeAlarm') =>

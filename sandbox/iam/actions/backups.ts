@@ -5,7 +5,7 @@ import { arn, type Input, onAll, onArn, type Row, type Rows, recordsOf, textOf, 
 const bucketArn = (name = '*'): string => `arn:aws:s3:::${name}`;
 const objectArn = (input: Input): string => `${bucketArn(textOf(input, 'Bucket'))}/${textOf(input, 'Key') ?? '*'}`;
 
-/** Every bucket of the sandbox belongs to its one account. */
+/** Every sandbox bucket belongs to the sandbox's only account. */
 const ownedBy = ({ account }: Site) => ({ 's3:ResourceAccount': account });
 
 const onObject =
@@ -45,8 +45,8 @@ export const onNamed =
 const onSnapshot = onNamed('snapshot', 'SnapshotName');
 
 /**
- * What the caller must also be allowed to do to export to a bucket. The user guide ("Exporting a backup") asks for all
- * its objects, and does not say which ones ElastiCache touches.
+ * The additional permissions that a caller needs to export to a bucket. The user guide ("Exporting a backup") requires
+ * access to all of its objects, and does not specify which ones ElastiCache uses.
  */
 export const toBucket = (bucket: string): readonly Access[] => [
   { action: 's3:ListAllMyBuckets', resources: ['*'] },
@@ -61,8 +61,8 @@ export const toBucket = (bucket: string): readonly Access[] => [
 ];
 
 /**
- * "Dependent actions" of CreateReplicationGroup and DeleteReplicationGroup in the Service Authorization Reference:
- * ElastiCache connects the nodes.
+ * The "Dependent actions" of CreateReplicationGroup and DeleteReplicationGroup in the Service Authorization Reference.
+ * ElastiCache uses them to attach the nodes to the VPC.
  */
 const toNetwork: readonly Access[] = [
   'ec2:CreateNetworkInterface',
@@ -72,7 +72,7 @@ const toNetwork: readonly Access[] = [
   'ec2:DescribeVpcs',
 ].map((action) => ({ action, resources: ['*'] }));
 
-/** ElastiCache uses a customer's key with the permissions of its caller (user guide "At-Rest Encryption"). */
+/** ElastiCache uses a customer managed key with the caller's permissions (user guide, "At-Rest Encryption"). */
 export const toKey = (key: string | undefined, site: Site): readonly Access[] =>
   key === undefined
     ? []
@@ -82,7 +82,10 @@ export const toKey = (key: string | undefined, site: Site): readonly Access[] =>
         conditions: viaService(site),
       }));
 
-/** What a destination needs that has had such logs before (user guides "Logging destinations" and of CloudWatch Logs). */
+/**
+ * The permissions for a destination that has received these logs before ("Logging destinations" and the CloudWatch Logs
+ * user guide).
+ */
 const toLogs = (deliveries: readonly Input[], site: Site): readonly Access[] =>
   deliveries.flatMap(({ DestinationDetails }) => {
     const stream = textOf(Object(Object(DestinationDetails).KinesisFirehoseDetails), 'DeliveryStream');
@@ -139,7 +142,7 @@ const elasticache: Rows = {
     const files = textsOf(input, 'SnapshotArns');
     return [
       ...group,
-      // Without a named parameter group, IAM is asked for the literal `parametergroup:*`, not for the default group.
+      // If no parameter group is specified, IAM evaluates the literal `parametergroup:*` instead of the default group.
       ...named(site, 'parametergroup', textOf(input, 'CacheParameterGroupName') ?? '*'),
       ...named(site, 'subnetgroup', textOf(input, 'CacheSubnetGroupName')),
       ...textsOf(input, 'UserGroupIds').flatMap((id) => named(site, 'usergroup', id)),
@@ -152,5 +155,5 @@ const elasticache: Rows = {
   },
 };
 
-/** What backups need, and what restores need. */
+/** The permissions for backup and restore operations. */
 export const backups: Rows = { ...s3, ...elasticache };

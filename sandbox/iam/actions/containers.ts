@@ -2,7 +2,7 @@ import { arn, onAll, type Row, type Rows, textOf, textsOf } from './row.ts';
 
 const lastPart = (reference: string): string => reference.slice(reference.lastIndexOf('/') + 1);
 
-/** Clusters and services are named by their name or their ARN. */
+/** Clusters and services can be specified by name or ARN. */
 const onServices: Row = (input, site) => {
   const cluster = lastPart(textOf(input, 'cluster') ?? 'default');
   const services = [...textsOf(input, 'services'), textOf(input, 'service') ?? []].flat();

@@ -3,32 +3,31 @@ import type { Site } from '../actions.ts';
 import type { Conditions } from '../conditions.ts';
 
 /**
- * What one operation needs, derived from its input. A string is a resource for the action with the operation's own
- * name. An `Access` names another action, or has conditions.
+ * Derives the permissions that an operation requires from its input. A string is a resource for the action that has the
+ * same name as the operation. An `Access` specifies a different action or adds conditions.
  */
 export type Row = (input: Input, site: Site) => readonly (string | Access)[];
 
 export type Rows = Readonly<Record<string, Row>>;
 
 /**
- * An input that passed its schema's inspection, or DynamoDB's raw JSON. Read its members only through the functions
- * below.
+ * An input that passed schema validation, or DynamoDB's raw JSON. Only read its members through the functions below.
  */
 export type Input = Readonly<Record<string, unknown>>;
 
-/** For operations that need a grant on `*`. */
+/** For operations that require permission on `*`. */
 export const onAll: Row = () => ['*'];
 
-/** The resource is the ARN in a member of the input. */
+/** Uses the ARN in an input member as the resource. */
 export const onArn =
   (member: string): Row =>
   (input) => [textOf(input, member) ?? '*'];
 
-/** `arn:aws:<service>:<region>:<account>:<resource>` in the call's own Region and account. */
+/** Builds `arn:aws:<service>:<region>:<account>:<resource>` in the call's Region and account. */
 export const arn = ({ region, account }: Site, service: string, resource: string): string =>
   `arn:aws:${service}:${region}:${account}:${resource}`;
 
-/** The condition of a request that the called service makes to KMS for its caller. */
+/** The condition key for a KMS request that the called service makes on the caller's behalf. */
 export const viaService = ({ service, region }: Site): Conditions => ({
   'kms:ViaService': `${service}.${region}.amazonaws.com`,
 });

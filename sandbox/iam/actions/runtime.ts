@@ -23,10 +23,10 @@ const cloudwatch: Rows = {
   'monitoring:GetMetricData': onAll,
   'monitoring:GetMetricStatistics': onAll,
   'monitoring:ListMetrics': onAll,
-  // The resource is `alarm:*`, whatever alarms the request names. Composite alarms need a grant on `*`:
-  // `call.allows('*')`.
+  // The resource is always `alarm:*`, regardless of the alarms in the request. Composite alarms require permission on
+  // `*`: `call.allows('*')`.
   'monitoring:DescribeAlarms': (_, site) => [arn(site, 'cloudwatch', 'alarm:*')],
-  // Without a grant on `*`, the history of composite alarms is left out.
+  // Without permission on `*`, the history of composite alarms is omitted.
   'monitoring:DescribeAlarmHistory': onAll,
   'monitoring:SetAlarmState': onAlarms,
   'monitoring:PutMetricAlarm': putAlarm('cloudwatch:PutMetricAlarm'),
@@ -37,7 +37,7 @@ const cloudwatch: Rows = {
 };
 
 /**
- * A function is named by its name, its ARN or `account:function:name`, each with an optional qualifier. Versions and
+ * A function is specified by name, ARN or `account:function:name`, each with an optional qualifier. Versions and
  * aliases are separate resources. https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html
  */
 const functionArn = (input: Input, site: Site): string => {
@@ -61,7 +61,7 @@ const lambda: Rows = {
 };
 
 const logs: Rows = {
-  // An action on a group is also authorised on the group's streams, which is why grants end in `:*`.
+  // An action on a log group is also authorised against the group's streams, which is why resources end in `:*`.
   'logs:FilterLogEvents': (input, site) => {
     const identifier = textOf(input, 'logGroupIdentifier')?.replace(/^arn:.*:log-group:([^:]+).*$/, '$1');
     return [arn(site, 'logs', `log-group:${textOf(input, 'logGroupName') ?? identifier ?? '*'}:log-stream:`)];
@@ -92,7 +92,8 @@ const messages: Rows = {
 };
 
 /**
- * A token names no state machine, but the sandbox knows which one waits for it. An unknown token needs a grant on `*`.
+ * A token does not identify its state machine, but the sandbox can look it up. An unknown token requires permission on
+ * `*`.
  */
 const onToken: Row = (input, { stateMachineOf }) => [stateMachineOf?.(textOf(input, 'taskToken') ?? '') ?? '*'];
 
@@ -111,5 +112,5 @@ const states: Rows = {
   'states:SendTaskHeartbeat': onToken,
 };
 
-/** What the workflow, alarms and messages need. */
+/** The permissions for workflow, alarm and messaging operations. */
 export const runtime: Rows = { ...cloudwatch, ...lambda, ...logs, ...messages, ...states };

@@ -13,7 +13,8 @@ const toTag = (input: Input, resources: readonly string[]): readonly Access[] =>
 
 /**
  * The dependent actions of CreateServerlessCache in the Service Authorization Reference, with the conditions that
- * `AmazonElastiCacheFullAccess` expects. That policy lacks `ec2:DeleteVpcEndpoints`, so the caller does not need it.
+ * `AmazonElastiCacheFullAccess` expects. That policy does not include `ec2:DeleteVpcEndpoints`, so the caller does not
+ * need it.
  */
 const toEndpoint = (input: Input, site: Site): readonly Access[] => {
   const endpoint = [arn(site, 'ec2', 'vpc-endpoint/*')];
@@ -34,7 +35,7 @@ const toEndpoint = (input: Input, site: Site): readonly Access[] => {
   ];
 };
 
-/** What the calls for serverless caches need. */
+/** The permissions for serverless cache operations. */
 export const serverless: Rows = {
   'elasticache:DescribeServerlessCaches': onNamed('serverlesscache', 'ServerlessCacheName'),
   'elasticache:DescribeServerlessCacheSnapshots': (input, site) => {

@@ -4,16 +4,19 @@ import { arn, type Input, onAll, type Row, type Rows, recordsOf, textOf, textsOf
 
 // Each action's resources: https://docs.aws.amazon.com/service-authorization/latest/reference/
 
-// ElastiCache stores identifiers in lower case, so a policy must write them in lower case too.
+// ElastiCache stores identifiers in lower case, so policies must also use lower case.
 const idOf = (input: Input, member: string): string | undefined => textOf(input, member)?.toLowerCase();
 
-/** A global datastore belongs to no Region: its ARN has none. */
+/** A Global Datastore is not Regional, so its ARN has no Region. */
 const onGlobalGroup: Row = (input, { account }) => {
   const id = idOf(input, 'GlobalReplicationGroupId');
   return [id === undefined ? '*' : `arn:aws:elasticache::${account}:globalreplicationgroup:${id}`];
 };
 
-/** A request that names a resource is authorised on that resource. A request for all of them needs a grant on `*`. */
+/**
+ * A request for a specific resource is authorised on that resource. A request for all resources requires permission on
+ * `*`.
+ */
 const describe =
   (member: string, type: string): Row =>
   (input, site) => {
@@ -26,7 +29,7 @@ const elasticache: Rows = {
   'elasticache:FailoverGlobalReplicationGroup': onGlobalGroup,
   'elasticache:DisassociateGlobalReplicationGroup': onGlobalGroup,
   'elasticache:DeleteGlobalReplicationGroup': onGlobalGroup,
-  // AWS chooses the id's prefix, so the grant must cover any id.
+  // AWS chooses the id prefix, so the permission must cover any id.
   'elasticache:CreateGlobalReplicationGroup': (input, site) => [
     `arn:aws:elasticache::${site.account}:globalreplicationgroup:*`,
     arn(site, 'elasticache', `replicationgroup:${idOf(input, 'PrimaryReplicationGroupId')}`),
@@ -43,8 +46,8 @@ const tableOf = (input: Input, site: Site): string =>
 const onTable: Row = (input, site) => [tableOf(input, site)];
 
 /**
- * `dynamodb:LeadingKeys` is the item's partition key. Only that of the journal is known here, so a policy with this
- * condition denies every other call.
+ * `dynamodb:LeadingKeys` is the item's partition key. The sandbox only recognises the journal's key, so a policy with
+ * this condition denies every other call.
  */
 const onItem: Row = (input, site) => {
   const key = textOf(Object(Object(input.Key ?? input.Item).datastore), 'S');
@@ -93,8 +96,8 @@ const ssm: Rows = {
 const secretsmanager: Rows = {
   'secretsmanager:GetSecretValue': (input, site) => {
     const id = textOf(input, 'SecretId') ?? '*';
-    // AWS chooses the last six characters of the ARN. A request by name does not have them, so the grant must cover
-    // any.
+    // AWS chooses the last six characters of the ARN. A request by name does not include them, so the permission must
+    // cover any suffix.
     const resource = id.startsWith('arn:') ? id : arn(site, 'secretsmanager', `secret:${id}-??????`);
     const version = textOf(input, 'VersionId');
     const conditions = {
@@ -106,13 +109,16 @@ const secretsmanager: Rows = {
   },
 };
 
-/** An id may have its kind as a prefix: `/hostedzone/Z1`. */
+/** An id can have its type as a prefix: `/hostedzone/Z1`. */
 const route53Arn = (kind: string, id = ''): string => `arn:aws:route53:::${kind}/${id.split('/').at(-1)}`;
 const onZone =
   (member: string): Row =>
   (input) => [route53Arn('hostedzone', textOf(input, member))];
 
-/** Lower case, no trailing dot, and anything but a-z, 0-9, `-`, `_` and `.` as an octal escape. */
+/**
+ * Converts a name to lower case, removes the trailing dot, and octal-escapes everything except a-z, 0-9, `-`, `_` and
+ * `.`.
+ */
 const normalized = (name = ''): string =>
   [...Buffer.from(name.toLowerCase().replace(/\.$/, ''))]
     .map((byte) => {
@@ -143,5 +149,5 @@ const route53: Rows = {
   },
 };
 
-/** What datastores, their records and parameters need. */
+/** The permissions for operations on datastores, DNS records and parameters. */
 export const stores: Rows = { ...elasticache, ...dynamodb, ...ssm, ...secretsmanager, ...route53 };

@@ -22,7 +22,7 @@ export const contextOf = ({ requestId, remainingMs, functionArn }: InvokeMessage
 
 export type Handler = (event: unknown, context: object) => unknown;
 
-/** Imports a function's module and finds its handler. Errors are those of Lambda's Node runtime. */
+/** Imports a function's module and finds its handler. Throws the same errors as Lambda's Node runtime. */
 export const loadHandler = async (codeDirectory: string, handler: string): Promise<Handler> => {
   const base = path.basename(handler);
   const dot = base.indexOf('.');
@@ -68,7 +68,7 @@ export const failurePayload = (error: unknown): string => {
   return JSON.stringify({ errorType: typeof error, errorMessage: String(error), trace: [] });
 };
 
-/** An error of the runtime itself, not of the function's code. */
+/** An error from the runtime itself, as opposed to the function's code. */
 export const runtimeError = (name: string, message: string): Error => {
   const error = new Error(message);
   error.name = name;
@@ -89,8 +89,8 @@ const LEVELS = {
 };
 
 /**
- * Captures what a function prints. `console` becomes one log event per call in the text format of Lambda's Node runtime
- * (time, request id, level, message); what is written to the streams goes line by line, unchanged.
+ * Captures a function's output. Each `console` call becomes one log event in the text format of Lambda's Node runtime
+ * (time, request id, level, message). Stream output is passed on unchanged, line by line.
  */
 export const replaceConsole = (say: Say, requestId: () => string | undefined): void => {
   for (const [method, level] of Object.entries(LEVELS))
@@ -101,7 +101,7 @@ export const replaceConsole = (say: Say, requestId: () => string | undefined): v
   for (const stream of [process.stdout, process.stderr]) Object.assign(stream, { write: lineWriter(say) });
 };
 
-/** A stream's `write` that passes on whole lines. An unfinished last line waits for its end. */
+/** Creates a stream `write` function that emits complete lines. A partial last line is buffered. */
 const lineWriter = (say: Say) => {
   let rest = '';
   return (chunk: string | Uint8Array, ...others: unknown[]): boolean => {

@@ -9,7 +9,7 @@ const { codeDirectory, handler }: WorkerStart = workerData;
 let requestId: string | undefined;
 
 const post = (message: WorkerMessage): void => parentPort?.postMessage(message);
-/** Memory in this thread's heap and buffers. The rest of the process belongs to the sandbox. */
+/** Returns the memory in this thread's heap and buffers. The rest of the process belongs to the sandbox. */
 const heapMb = (): number => {
   const { used_heap_size, external_memory } = getHeapStatistics();
   return Math.ceil((used_heap_size + external_memory) / 1_048_576);
@@ -48,7 +48,8 @@ const run = async (handle: Handler, message: InvokeMessage): Promise<void> => {
 try {
   const handle = await loadHandler(codeDirectory, handler);
   parentPort?.on('message', (message: InvokeMessage) => void run(handle, message));
-  // Node would write the cache only when this thread ends, too late for the threads that start next. Node 20 has none.
+  // Node would only write the cache when this thread exits, which is too late for the next threads. Node 20 does not
+  // have this function.
   module.flushCompileCache?.();
   post({ kind: 'ready' });
 } catch (error) {

@@ -10,7 +10,7 @@ interface LookupOptions {
   readonly all?: boolean;
 }
 
-/** Makes every way in which Node resolves a name use the sandbox's DNS. */
+/** Redirects all of Node's name resolution APIs to the sandbox's DNS. */
 export const replaceDns = (ask: Ask): void => {
   const lookupAll = createLookup(ask);
   const promised = async (hostname: string, given?: number | LookupOptions | null) => {
@@ -57,7 +57,7 @@ const TYPES = {
   resolveTxt: 'TXT',
 } as const;
 
-/** `resolve`, `resolve4`, … of node:dns and of its promises, over the sandbox's DNS. */
+/** Implements `resolve`, `resolve4`, … from node:dns and node:dns/promises on top of the sandbox's DNS. */
 const resolverMethods = (ask: Ask): { readonly promises: Methods; readonly callbacks: Methods } => {
   const query = createQuery(ask);
   const promises: Record<string, (name: string, ...rest: unknown[]) => Promise<unknown>> = {
@@ -71,7 +71,7 @@ const resolverMethods = (ask: Ask): { readonly promises: Methods; readonly callb
   return { promises, callbacks };
 };
 
-/** A `dns.Resolver` that uses the sandbox's DNS, whichever servers are set. */
+/** A `dns.Resolver` that always uses the sandbox's DNS, regardless of the configured servers. */
 class Resolver {
   static over(methods: Methods): typeof Resolver {
     return class extends Resolver {
@@ -81,7 +81,7 @@ class Resolver {
       }
     };
   }
-  /** The resolver of a VPC. */
+  /** The VPC resolver address. */
   getServers(): string[] {
     return ['169.254.169.253'];
   }
@@ -102,7 +102,7 @@ const createQuery =
     return reply.records.map((record) => (ttl ? { address: record.data, ttl: record.ttl } : record.data));
   };
 
-/** An error as c-ares words it: `queryTxt ENODATA name`. */
+/** Builds an error in the c-ares format: `queryTxt ENODATA name`. */
 const failure = (code: string, { name, type }: { name: string; type: string }): Error => {
   const syscall = `query${type.charAt(0)}${type.slice(1).toLowerCase()}`;
   return Object.assign(new Error(`${syscall} ${code} ${name}`), { code, syscall, hostname: name });
@@ -112,7 +112,7 @@ const withCallback =
   (run: (name: string, ...rest: unknown[]) => Promise<unknown>): Method =>
   (name, ...rest) => {
     const callback = rest.pop();
-    if (typeof callback !== 'function') throw new TypeError('a callback is needed');
+    if (typeof callback !== 'function') throw new TypeError('a callback is required');
     run(name, ...rest).then(
       (value) => process.nextTick(() => callback(null, value)),
       (error) => process.nextTick(() => callback(error)),

@@ -1,7 +1,6 @@
 /**
- * Loaded before a function's bundle (`--import`). Replaces the thread's network and clock. Only builtins are patched,
- * so the bundle runs as it would be deployed. `syncBuiltinESMExports` makes named imports of builtins see the patches
- * too.
+ * Loaded before a function's bundle (`--import`) to replace the thread's network and clock. Only builtins are patched,
+ * so the bundle runs exactly as deployed. `syncBuiltinESMExports` applies the patches to named imports of builtins too.
  */
 import dgram from 'node:dgram';
 import { syncBuiltinESMExports } from 'node:module';
@@ -11,7 +10,7 @@ import { createAsk, type WorkerStart } from './protocol.ts';
 import { createRoute } from './route.ts';
 import { replaceSockets, tagAwsRequests } from './sockets.ts';
 
-/** Makes `Date` return the sandbox's time instead of the machine's. Timers keep the machine's pace. */
+/** Makes `Date` return sandbox time instead of system time. Timers still run in real time. */
 const replaceDate = (lead: Float64Array): void => {
   const MachineDate = Date;
   const now = (): number => MachineDate.now() + (lead[0] ?? 0);
@@ -26,7 +25,7 @@ const replaceDate = (lead: Float64Array): void => {
 const { network, lead }: WorkerStart = workerData;
 const ask = createAsk(network);
 
-// Node has read it, and Lambda has no such variable.
+// Node has already read this variable, and it does not exist in Lambda.
 delete process.env.NODE_COMPILE_CACHE;
 replaceDate(lead);
 replaceSockets(createRoute(network, ask));
@@ -34,7 +33,7 @@ tagAwsRequests(network.origin.region);
 replaceDns(ask);
 Object.assign(dgram, {
   createSocket: (): never => {
-    throw new Error("the sandbox's functions have no UDP");
+    throw new Error('sandbox functions cannot use UDP');
   },
 });
 syncBuiltinESMExports();

@@ -1,18 +1,17 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { Origin } from '../ports.ts';
 
-/** What a worker gets when it starts. */
+/** The data that a worker receives at startup. */
 export interface WorkerStart {
   readonly codeDirectory: string;
   readonly handler: string;
   readonly network: NetworkShare;
-  /** How far the sandbox's clock runs ahead of the machine's, in milliseconds. */
+  /** The offset of the sandbox's clock from system time, in milliseconds. */
   readonly lead: Float64Array;
 }
 
 /**
- * The worker's view of the world's network: the table of links, and a port for questions about names and Redis
- * endpoints.
+ * The worker's view of the simulated network: the link table, and a port for queries about names and Redis endpoints.
  */
 export interface NetworkShare {
   readonly origin: Origin;
@@ -22,7 +21,7 @@ export interface NetworkShare {
   readonly port: MessagePort;
 }
 
-/** The key of the environment data that holds the authority of the caches' certificates, if any cache has TLS. */
+/** The environment data key for the CA of the caches' certificates, if any cache uses TLS. */
 export const authorityKey = 'sandbox:authority';
 
 export interface InvokeMessage {
@@ -33,19 +32,19 @@ export interface InvokeMessage {
   readonly traceId: string;
 }
 
-/** Messages from a worker. `fatal`: the worker ends after this message. */
+/** Messages from a worker. `fatal` means that the worker exits after this message. */
 export type WorkerMessage =
   | { readonly kind: 'log'; readonly line: string }
   | { readonly kind: 'ready' }
   | { readonly kind: 'result'; readonly payload: string; readonly heapMb: number }
   | { readonly kind: 'failure'; readonly payload: string; readonly heapMb: number; readonly fatal: boolean };
 
-/** What a worker asks of the network. */
+/** A network query from a worker. */
 export type Question =
   | { readonly kind: 'resolve'; readonly name: string; readonly type: string }
   | { readonly kind: 'connect'; readonly host: string; readonly port: number };
 
-/** `silence`: packets are lost, so nothing ever comes back. */
+/** `silence` means that packets are dropped, so no reply ever arrives. */
 export type Reply =
   | { readonly kind: 'records'; readonly records: readonly { readonly data: unknown; readonly ttl: number }[] }
   | { readonly kind: 'address'; readonly host: string; readonly port: number }
@@ -54,7 +53,7 @@ export type Reply =
 
 export type Ask = (question: Question) => Promise<Reply>;
 
-/** Sends questions to the sandbox's main thread. If packets are lost, the promise stays pending for ever. */
+/** Sends queries to the sandbox's main thread. If packets are dropped, the promise never settles. */
 export const createAsk = ({ port }: Pick<NetworkShare, 'port'>): Ask => {
   const open = new Map<number, (reply: Reply) => void>();
   let asked = 0;
@@ -63,7 +62,7 @@ export const createAsk = ({ port }: Pick<NetworkShare, 'port'>): Ask => {
     open.delete(id);
     answer?.(reply);
   });
-  // An idle port must not keep a function's thread from ending by itself.
+  // An idle port must not keep a function's thread alive.
   port.unref();
   return (question) =>
     new Promise((resolve) => {

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import type { Ask, NetworkShare } from './protocol.ts';
 
-/** What a function is about to connect to. `name`: a name that must be resolved first. */
+/** The kind of destination that a function is connecting to. `name` is a name that must be resolved first. */
 export type Destination =
   | { readonly kind: 'aws'; readonly place: string }
   | { readonly kind: 'cache' }
@@ -12,10 +12,10 @@ export type Destination =
 /** The Region that serves endpoints without a Region in their name (global STS). */
 const GLOBAL_HOME = 'us-east-1';
 
-/** The name of this place in the network's table. */
+/** The name of the Route 53 control plane in the network's link table. */
 const ROUTE53 = 'route53';
 
-/** What kind of place a host is. Pure: no name is resolved. */
+/** Classifies a host without resolving it. Pure. */
 export const destinationOf = (host: string): Destination => {
   const name = host.toLowerCase().replace(/\.$/, '');
   if (isIP(name)) return ofAddress(name);
@@ -25,13 +25,15 @@ export const destinationOf = (host: string): Destination => {
   return { kind: 'name' };
 };
 
-/** The Region in an AWS endpoint's name (`<service>.<region>.amazonaws.com`). Route 53 is a place of its own. */
+/**
+ * Extracts the Region from an AWS endpoint name (`<service>.<region>.amazonaws.com`). Route 53 is a separate location.
+ */
 const placeOf = (name: string): string =>
   /^route53\./.test(name)
     ? ROUTE53
     : (name.split('.').find((label) => /^[a-z]{2}(-[a-z]+)+-\d+$/.test(label)) ?? GLOBAL_HOME);
 
-/** Each Region of the sandbox has the addresses 127.0.n.*, n from 1; 127.0.0.* is the laptop itself. */
+/** The nth Region has the addresses 127.0.n.*, starting from n = 1. 127.0.0.* is the local machine. */
 const ofAddress = (address: string): Destination => {
   const ipv4 = address.replace(/^::ffff:/, '');
   if (/^127\.0\.[1-9]\d*\.\d+$/.test(ipv4)) return { kind: 'cache' };
@@ -44,20 +46,23 @@ interface Target {
   readonly port: number;
 }
 
-/** Where a connection really goes, or undefined if its packets are lost. Rejects if the connection is refused. */
+/**
+ * Returns the real destination of a connection, or undefined if its packets are dropped. Rejects if the connection is
+ * refused.
+ */
 export type Route = (target: Target) => Promise<Target | undefined>;
 
 /**
- * The rules of the deployed network. Outside the VPC, a function reaches only AWS's APIs. Inside, it reaches only the
- * caches, because the VPC has neither NAT nor endpoints. Any other connection is refused with an error, so that nothing
- * leaves the sandbox.
+ * Enforces the rules of the deployed network. Outside the VPC, a function can only reach AWS APIs. Inside it, a
+ * function can only reach the caches, because the VPC has no NAT or endpoints. Any other connection is refused, so that
+ * nothing leaves the sandbox.
  */
 export const createRoute = (network: NetworkShare, ask: Ask): Route => {
   const { origin, places, cells, front } = network;
   const reaches = (to: string): boolean => {
     const [from, there] = [places.indexOf(origin.region), places.indexOf(to)];
-    // The home of a global service may not be in this sandbox's world. Then the service is reachable whenever this
-    // Region is.
+    // A global service's Region may not be part of this sandbox. In that case, the service is reachable whenever the
+    // function's Region is.
     return cells[from * places.length + (there < 0 ? from : there)] === 1;
   };
   return async ({ host, port }) => {
@@ -84,7 +89,7 @@ const toCache = async (ask: Ask, target: Target): Promise<Target | undefined> =>
   throw refused(target.host, target.port);
 };
 
-/** The error of getaddrinfo for a name that does not exist. */
+/** The getaddrinfo error for a name that does not exist. */
 export const notFound = (hostname: string): Error =>
   Object.assign(new Error(`getaddrinfo ENOTFOUND ${hostname}`), {
     errno: -3008,
@@ -95,8 +100,6 @@ export const notFound = (hostname: string): Error =>
 
 const refused = (address: string, port: number): Error =>
   Object.assign(
-    new Error(
-      `connect ECONNREFUSED ${address}:${port}: the sandbox's functions reach AWS APIs and Redis endpoints only`,
-    ),
+    new Error(`connect ECONNREFUSED ${address}:${port}: sandbox functions can only reach AWS APIs and Redis endpoints`),
     { errno: -111, code: 'ECONNREFUSED', syscall: 'connect', address, port },
   );

@@ -9,8 +9,9 @@ import { authorityKey } from './protocol.ts';
 import { destinationOf, type Route } from './route.ts';
 
 /**
- * Every TCP connection of Node begins in this one method, also those of node:http, node:tls and fetch. If packets are
- * lost, the socket stays `connecting`: no event ever comes, and `destroy` and `setTimeout` work as on a real socket.
+ * Every TCP connection in Node goes through this method, including those from node:http, node:tls and fetch. If packets
+ * are dropped, the socket stays `connecting` and emits no events, while `destroy` and `setTimeout` work as they do on a
+ * real socket.
  */
 export const replaceSockets = (route: Route): void => {
   const connect = Socket.prototype.connect;
@@ -34,8 +35,8 @@ export const replaceSockets = (route: Route): void => {
 };
 
 /**
- * The sandbox's front speaks plain HTTP. So connections to AWS have no TLS layer, but still emit its events. Caches have
- * real TLS, and the sandbox's authority takes the place of whichever one the function trusts.
+ * The sandbox's front end uses plain HTTP, so connections to AWS skip TLS but still emit its events. Caches use real
+ * TLS, with the sandbox's CA replacing the CAs that the function trusts.
  */
 const replaceTls = (): void => {
   const connect = tls.connect;
@@ -66,7 +67,7 @@ interface ConnectOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Reads the many forms of `connect(…)`: options, or port and host, or a path; a callback last. */
+/** Parses the overloads of `connect(…)`: options, port and host, or a path, followed by an optional callback. */
 const connectArguments = (args: readonly unknown[]) => {
   // Node passes its own normalised arguments as one array.
   const list: readonly unknown[] = Array.isArray(args[0]) ? args[0] : args;
@@ -84,7 +85,7 @@ const positional = ([first, second]: readonly unknown[]): ConnectOptions => {
   return { port: Number(first), ...(typeof second === 'string' && { host: second }) };
 };
 
-/** Adds to each AWS request where in the world it comes from. Nothing else changes in what the SDK made and signed. */
+/** Adds the simulated origin to each AWS request. The request that the SDK built and signed is otherwise unchanged. */
 export const tagAwsRequests = (region: string): void => {
   for (const module of [http, https]) {
     const send = module.request;

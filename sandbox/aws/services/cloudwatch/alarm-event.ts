@@ -9,7 +9,7 @@ import type {
 } from 'aws-lambda';
 import type { Alarm, AlarmState, MetricAlarm } from './alarm.ts';
 
-/** An alarm, already in its new state, and the state that it left. */
+/** An alarm that is already in its new state, together with its previous state. */
 export interface Transition {
   readonly region: string;
   readonly account: string;
@@ -20,7 +20,7 @@ export interface Transition {
 const dimensionsOf = (dimensions: readonly Dimension[] = []): Record<string, string> =>
   Object.fromEntries(dimensions.map(({ Name = '', Value = '' }) => [Name, Value]));
 
-/** An alarm on one metric appears as a single query; AWS gives it a random id. */
+/** A single-metric alarm appears as one query. AWS assigns it a random id. */
 const metricsOf = ({ settings, plan }: MetricAlarm): CloudWatchAlarmMetricDataQuery[] => {
   const { metric, name: stat, periodMs } = plan.watched;
   const dimensions = dimensionsOf(metric.dimensions);
@@ -60,7 +60,7 @@ const alarmData = ({ alarm, previous }: Transition): CloudWatchAlarmData => ({
   configuration: configurationOf(alarm),
 });
 
-/** What a Lambda function receives as a direct alarm action ("Invoke a Lambda function from an alarm"). */
+/** Builds the event for a direct Lambda alarm action ("Invoke a Lambda function from an alarm"). */
 export const lambdaEvent = (transition: Transition): CloudWatchAlarmEvent => ({
   source: 'aws.cloudwatch',
   alarmArn: transition.alarm.arn,
@@ -95,7 +95,7 @@ export const longTime = (ms: number): string => {
   return `${day}, ${date.getUTCFullYear()} ${date.toISOString().slice(11, 19)} UTC`;
 };
 
-/** A number as CloudWatch prints it: whole numbers keep their `.0`. */
+/** Formats a number as CloudWatch does: whole numbers keep their `.0`. */
 export const decimal = (value: number): string => (Number.isInteger(value) ? value.toFixed(1) : String(value));
 
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;

@@ -6,9 +6,8 @@ import type {
 import type { Entry } from '../../../history.ts';
 
 /**
- * DescribeAlarmHistory: the changes of state, in one page. Without `AlarmTypes` it returns only metric alarms, as AWS
- * does.
- * https://docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/API_DescribeAlarmHistory.html
+ * DescribeAlarmHistory: returns state changes in a single page. Without `AlarmTypes`, it only returns metric alarms, as
+ * AWS does. https://docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/API_DescribeAlarmHistory.html
  */
 export const describeAlarmHistory = (
   request: DescribeAlarmHistoryInput,

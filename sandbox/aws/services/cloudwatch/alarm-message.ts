@@ -1,7 +1,7 @@
 import type { Alarm, CompositeAlarm, MetricAlarm } from './alarm.ts';
 import { eventTime, type Transition } from './alarm-event.ts';
 
-/** SNS takes subjects of less than 100 characters; CloudWatch shortens the alarm's name to fit. */
+/** SNS subjects must be shorter than 100 characters, so CloudWatch truncates the alarm name to fit. */
 const MAX_SUBJECT = 99;
 
 /** `ALARM: "name" in US West (Oregon)`. */
@@ -61,11 +61,13 @@ const special = (alarm: Alarm) =>
     ? { AlarmRule: alarm.settings.AlarmRule, TriggeringChildren: triggeringChildren(alarm) }
     : { AlarmConfigurationUpdatedTimestamp: eventTime(alarm.configuredAt), Trigger: triggerOf(alarm) };
 
-/** The message to SNS: JSON, by the schemas of "Notifying users on alarm changes" (CloudWatch user guide). */
+/**
+ * Builds the JSON message for SNS, following the schemas in "Notifying users on alarm changes" (CloudWatch user guide).
+ */
 export const alarmMessage = (transition: Transition): string =>
   JSON.stringify({ ...common(transition), ...special(transition.alarm) });
 
-/** Display names of Regions, as alarm messages carry them (AWS regional endpoints page). */
+/** Region display names, as used in alarm messages (AWS regional endpoints page). */
 const names: Readonly<Record<string, string>> = {
   'us-east-1': 'US East (N. Virginia)',
   'us-east-2': 'US East (Ohio)',

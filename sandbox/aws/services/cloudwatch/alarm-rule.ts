@@ -1,6 +1,6 @@
 import type { StateValue } from './evaluation.ts';
 
-/** The rule of a composite alarm. `alarm` is a name or an ARN, as it was written. */
+/** The rule of a composite alarm. `alarm` is a name or an ARN, exactly as written. */
 export type AlarmRule =
   | { readonly kind: 'constant'; readonly value: boolean }
   | { readonly kind: 'state'; readonly state: StateValue; readonly alarm: string }
@@ -32,10 +32,10 @@ const childrenOf = (rule: AlarmRule): readonly string[] => {
   }
 };
 
-/** The alarms that the rule names, each once, as written. */
+/** Lists the distinct alarms that the rule refers to, exactly as written. */
 export const alarmsOf = (rule: AlarmRule): string[] => [...new Set(childrenOf(rule))];
 
-/** Is the rule true, given the state of each alarm that it names? */
+/** Evaluates the rule, given the state of each alarm that it refers to. */
 export const holds = (rule: AlarmRule, stateOf: (alarm: string) => StateValue | undefined): boolean => {
   switch (rule.kind) {
     case 'constant':
@@ -73,7 +73,7 @@ const tokensOf = (text: string): Tokens => {
   const end = text.trimEnd().length;
   while (TOKEN.lastIndex < end) {
     const match = TOKEN.exec(text);
-    if (!match?.groups) throw new SyntaxError('a quotation mark is not closed');
+    if (!match?.groups) throw new SyntaxError('unterminated quotation mark');
     const { quoted, sign, word } = match.groups;
     found.push({ text: quoted ?? sign ?? word ?? '', quoted: quoted !== undefined });
   }
@@ -92,7 +92,7 @@ const expect = (tokens: Tokens, sign: string): void => {
 const nameOf = (tokens: Tokens): string => {
   const token = tokens.shift();
   if (!token?.text || (!token.quoted && /^[(),%]$/.test(token.text)))
-    throw new SyntaxError('expected the name or the ARN of an alarm');
+    throw new SyntaxError('expected an alarm name or ARN');
   return token.text;
 };
 
@@ -128,7 +128,7 @@ const atLeast = (tokens: Tokens): AtLeast => {
   expect(tokens, ')');
   const most = percent ? 100 : alarms.length;
   if (!Number.isInteger(count) || count < 1 || count > most)
-    throw new SyntaxError(`the threshold of AT_LEAST must be 1 to ${most}`);
+    throw new SyntaxError(`the AT_LEAST threshold must be between 1 and ${most}`);
   return { kind: 'at-least', count, percent, negated, state, alarms };
 };
 
@@ -152,13 +152,13 @@ const unary = (tokens: Tokens): AlarmRule => {
 const expression: (tokens: Tokens) => AlarmRule = joined('or', joined('and', unary));
 
 /**
- * Parses an AlarmRule (PutCompositeAlarm; AT_LEAST as CDK writes it). NOT binds tighter than AND, AND tighter than OR.
- * Throws a SyntaxError that says what is wrong.
+ * Parses an AlarmRule (PutCompositeAlarm, with AT_LEAST as CDK writes it). NOT binds tighter than AND, and AND binds
+ * tighter than OR. Throws a descriptive SyntaxError.
  */
 export const parseAlarmRule = (text: string): AlarmRule => {
   const tokens = tokensOf(text);
   const rule = expression(tokens);
   if (tokens[0]) throw new SyntaxError(`unexpected "${tokens[0].text}"`);
-  if (alarmsOf(rule).length > MAX_CHILDREN) throw new SyntaxError(`it names more than ${MAX_CHILDREN} alarms`);
+  if (alarmsOf(rule).length > MAX_CHILDREN) throw new SyntaxError(`it refers to more than ${MAX_CHILDREN} alarms`);
   return rule;
 };

@@ -10,7 +10,7 @@ export interface AlarmState {
   readonly reasonData?: string;
   /** For a composite alarm: the children whose change caused this state. */
   readonly triggering?: readonly { readonly arn: string; readonly value: StateValue; readonly at: number }[];
-  /** When state or reason was last set. */
+  /** When the state or the reason was last set. */
   readonly updatedAt: number;
   /** When `value` last changed. */
   readonly transitionedAt: number;
@@ -26,7 +26,7 @@ interface Named {
 
 /** The validated settings of a metric alarm. `n` is `EvaluationPeriods` and `m` is `DatapointsToAlarm`. */
 export interface MetricAlarmPlan {
-  /** What is compared with the threshold. */
+  /** The statistic that is compared with the threshold. */
   readonly watched: Statistic;
   readonly periodMs: number;
   readonly n: number;
@@ -40,7 +40,7 @@ export interface MetricAlarm extends Named {
   readonly kind: 'metric';
   settings: PutMetricAlarmCommandInput;
   plan: MetricAlarmPlan;
-  /** When the warm-up of a new alarm ends at the latest. Undefined once the alarm was evaluated. */
+  /** The latest time at which a new alarm's warm-up ends. Undefined once the alarm has been evaluated. */
   warmsUpUntil: number | undefined;
 }
 
@@ -48,7 +48,7 @@ export interface CompositeAlarm extends Named {
   readonly kind: 'composite';
   settings: PutCompositeAlarmCommandInput;
   rule: AlarmRule;
-  /** Set while the actions of the last change of state wait for the suppressor. */
+  /** Set while the actions for the last state change are waiting for the suppressor. */
   suppression?: Suppression | undefined;
 }
 
@@ -61,7 +61,7 @@ export interface Suppression {
 
 export type Alarm = MetricAlarm | CompositeAlarm;
 
-/** All that CloudWatch holds in one Region. */
+/** The CloudWatch state of one Region. */
 export interface RegionState {
   readonly region: string;
   readonly metrics: MetricStore;
@@ -76,7 +76,7 @@ export const initialState = (now: number): AlarmState => ({
   transitionedAt: now,
 });
 
-/** The actions that a transition into this state performs. */
+/** Returns the actions to run on a transition to this state. */
 export const actionsFor = ({ settings }: Alarm, state: StateValue): readonly string[] =>
   ({
     ALARM: settings.AlarmActions,
@@ -84,7 +84,7 @@ export const actionsFor = ({ settings }: Alarm, state: StateValue): readonly str
     INSUFFICIENT_DATA: settings.InsufficientDataActions,
   })[state] ?? [];
 
-/** The comparison operators of a static threshold, with the words of a StateReason. */
+/** The comparison operators for a static threshold, with their wording in a StateReason. */
 export const comparisons = {
   GreaterThanThreshold: { words: 'greater than', breaches: (value: number, threshold: number) => value > threshold },
   GreaterThanOrEqualToThreshold: {
@@ -118,7 +118,7 @@ const constraint = (value: unknown, { at, rule }: { at: string; rule: string }):
   );
 };
 
-/** Checks what both kinds of alarms require of a request. Returns the alarm's name. */
+/** Validates the request members that both alarm types share. Returns the alarm name. */
 export const checkAlarm = ({ AlarmName, ...actions }: Common): string => {
   if (!AlarmName) return constraint(AlarmName ?? 'null', { at: 'alarmName', rule: 'Member must not be null' });
   for (const list of [actions.OKActions, actions.AlarmActions, actions.InsufficientDataActions]) {
@@ -128,7 +128,7 @@ export const checkAlarm = ({ AlarmName, ...actions }: Common): string => {
   return AlarmName;
 };
 
-/** Refuses a value outside the model's enumeration, with the service's own message. */
+/** Rejects a value that is not in the model's enum, with the same message as the service. */
 export const checkEnum = (
   value: string | undefined,
   { at, allowed }: { at: string; allowed: readonly string[] },

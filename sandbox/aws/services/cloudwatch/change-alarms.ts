@@ -25,7 +25,8 @@ const isJson = (text: string): boolean => {
 };
 
 /**
- * Forces a state until the next evaluation. For a metric alarm that is soon, for a composite only when a child changes.
+ * Forces a state until the next evaluation. A metric alarm is re-evaluated soon, but a composite alarm only when a
+ * child changes.
  */
 export const setAlarmState = (
   { AlarmName = '', StateValue: value, StateReason, StateReasonData }: SetAlarmStateCommandInput,
@@ -44,7 +45,7 @@ export const setAlarmState = (
   enter(home, alarm, { value, reason: StateReason, ...data, forced: true });
 };
 
-/** Deletes the named alarms that exist. Refuses the request if a composite alarm depends on one of them. */
+/** Deletes the specified alarms that exist. Rejects the request if a composite alarm depends on any of them. */
 export const deleteAlarms = ({ AlarmNames = [] }: DeleteAlarmsCommandInput, home: RegionState): string[] => {
   const doomed = AlarmNames.flatMap((name) => home.alarms.get(name) ?? []);
   if (AlarmNames.length > 100) throw validationError('At most 100 alarms can be deleted at once.');
@@ -128,7 +129,7 @@ const checkSuppressor = (input: PutCompositeAlarmCommandInput, home: RegionState
     throw validationError('ActionsSuppressor needs ActionsSuppressorWaitPeriod and ActionsSuppressorExtensionPeriod.');
 };
 
-/** Creates or replaces a composite alarm; its caller evaluates it at once. */
+/** Creates or replaces a composite alarm. The caller evaluates it immediately. */
 export const putCompositeAlarm = (
   input: PutCompositeAlarmCommandInput,
   place: Home,

@@ -98,7 +98,7 @@ export const describeAlarms = (
   };
 };
 
-/** One page of a list; a token names the index that the next page starts at. */
+/** Returns one page of a list. The token is the index at which the next page starts. */
 export const paged = <Item>(
   items: readonly Item[],
   { token, size }: { readonly token: string | undefined; readonly size: number },

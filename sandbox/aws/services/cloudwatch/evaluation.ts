@@ -18,14 +18,14 @@ interface Parts extends Pick<CloudwatchDependencies, 'clock' | 'isDark'> {
 
 const isHighResolution = ({ plan }: MetricAlarm): boolean => plan.periodMs < 60_000;
 
-/** Evaluates alarms at whole multiples of their cadence, but never in a dark Region. */
+/** Evaluates alarms at whole multiples of their interval, except in unreachable Regions. */
 export const createEvaluation = ({ clock, isDark = () => false, delays, regions, transitions }: Parts): Evaluation => {
   const cancels = new Set<() => void>();
 
   const evaluate = (home: RegionState, due: (alarm: MetricAlarm) => boolean): void => {
     if (isDark(home.region)) return;
     for (const alarm of [...home.alarms.values()]) {
-      // An action of an earlier alarm may have deleted or replaced this one.
+      // An earlier alarm's action may have deleted or replaced this alarm.
       if (home.alarms.get(alarm.name) !== alarm) continue;
       if (alarm.kind === 'composite') transitions.release(home, alarm);
       if (alarm.kind !== 'metric' || !due(alarm)) continue;
@@ -72,8 +72,8 @@ interface Moment {
 }
 
 /**
- * The starts of the periods in the evaluation range, oldest first. Only complete periods count, and only once their
- * data had time to become visible.
+ * Returns the start of each period in the evaluation range, oldest first. Only complete periods count, and only after
+ * their data has had time to become visible.
  */
 const periodsOf = (alarm: MetricAlarm, { now, delays }: Moment): number[] => {
   const { periodMs, n } = alarm.plan;
@@ -89,7 +89,7 @@ const seriesOf = ({ plan }: MetricAlarm, periods: readonly number[], { metrics, 
 };
 
 /**
- * A warm-up ends early once the data fills the evaluation window, unless the alarm says otherwise.
+ * A warm-up ends early once data fills the evaluation window, unless the alarm is configured otherwise.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarm-warm-up.html
  */
 const isWarmingUp = (alarm: MetricAlarm, moment: Moment): boolean => {
@@ -98,7 +98,9 @@ const isWarmingUp = (alarm: MetricAlarm, moment: Moment): boolean => {
   return !mayEndEarly || seriesOf(alarm, periodsOf(alarm, moment), moment).size < alarm.plan.n;
 };
 
-/** The state that the alarm's data leads to now, or undefined if the current state stays. Has no side effects. */
+/**
+ * Returns the new state for the alarm's current data, or undefined if the state does not change. Has no side effects.
+ */
 const evaluateMetricAlarm = (alarm: MetricAlarm, moment: Moment): Verdict | undefined => {
   const { plan } = alarm;
   const periods = periodsOf(alarm, moment);
@@ -127,7 +129,10 @@ export type TreatMissingData = 'missing' | 'ignore' | 'breaching' | 'notBreachin
 interface Judgement {
   /** `keep` retains the current state. */
   readonly state: StateValue | 'keep';
-  /** Missing periods that were filled as `TreatMissingData` says; 0 if there were enough real datapoints. */
+  /**
+   * The number of missing periods that were filled according to `TreatMissingData`; 0 if there were enough real
+   * datapoints.
+   */
   readonly filled: number;
 }
 
@@ -140,11 +145,11 @@ interface Rule {
 }
 
 /**
- * The state that an evaluation range leads to. `range` begins with the oldest period: true is breaching, undefined is
- * missing.
+ * Determines the state for an evaluation range. `range` starts with the oldest period: true is breaching, and undefined
+ * is missing.
  *
- * Source: "Configuring how CloudWatch alarms treat missing data" (CloudWatch user guide). Real datapoints are taken
- * from the whole range before any gap is filled; gaps are filled only as far as `n` datapoints need it.
+ * Source: "Configuring how CloudWatch alarms treat missing data" (CloudWatch user guide). Real datapoints from the
+ * whole range are used before any gap is filled. Gaps are only filled as needed to reach `n` datapoints.
  */
 export const judge = (range: readonly (boolean | undefined)[], { m, n, treatMissingData }: Rule): Judgement => {
   const real = range.filter((point) => point !== undefined);

@@ -2,7 +2,7 @@ import type { ListMetricsCommandInput, ListMetricsOutput } from '@aws-sdk/client
 import { paged } from './describe-alarms.ts';
 import type { MetricStore } from './metric-store.ts';
 
-/** ListMetrics. A metric is listed if its namespace, its name and the given dimensions match. A page holds 500. */
+/** ListMetrics. Lists the metrics whose namespace, name and dimensions match the request, 500 per page. */
 export const listMetrics = (
   { Namespace, MetricName, Dimensions = [], NextToken }: ListMetricsCommandInput,
   store: MetricStore,

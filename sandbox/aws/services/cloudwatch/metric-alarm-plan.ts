@@ -11,7 +11,7 @@ const isTreatment = (value: string): value is TreatMissingData => treatments.som
 
 const watchedOf = (input: PutMetricAlarmCommandInput): Statistic => {
   const { Namespace, MetricName, Dimensions, Period, Statistic, Unit, Metrics } = input;
-  if (Metrics) throw validationError('The sandbox evaluates no alarms on several metrics or metric math.');
+  if (Metrics) throw validationError('The sandbox does not support alarms on multiple metrics or metric math.');
   if (!Namespace || !MetricName)
     throw validationError('Either MetricName and Namespace, or Metrics, must be specified.');
   const Metric = { Namespace, MetricName, Dimensions };
@@ -30,7 +30,10 @@ const checkSpan = (periodMs: number, n: number): void => {
     );
 };
 
-/** Validates PutMetricAlarm as the service does. What the sandbox cannot evaluate is refused, not ignored. */
+/**
+ * Validates PutMetricAlarm as the service does. Rejects anything that the sandbox cannot evaluate instead of ignoring
+ * it.
+ */
 export const planOf = (input: PutMetricAlarmCommandInput): MetricAlarmPlan => {
   const { ComparisonOperator: comparison, EvaluationPeriods: n, DatapointsToAlarm: m = n, Threshold } = input;
   const treatMissingData = input.TreatMissingData ?? 'missing';
@@ -76,7 +79,7 @@ const filling = ({ treatMissingData }: MetricAlarmPlan, filled: number): string 
   return ` and ${counted(filled, 'missing datapoint')} ${filled === 1 ? 'was' : 'were'} treated as [${as}]`;
 };
 
-/** A StateReason as CloudWatch words it, with the newest datapoint first. */
+/** Formats a StateReason as CloudWatch does, with the latest datapoint first. */
 export const reasonOf = (plan: MetricAlarmPlan, { state, points, filled }: ReasonFacts): string => {
   const { n, m, threshold, comparison } = plan;
   if (state === 'INSUFFICIENT_DATA')
@@ -98,7 +101,7 @@ export const reasonOf = (plan: MetricAlarmPlan, { state, points, filled }: Reaso
   );
 };
 
-/** StateReasonData: JSON, with the oldest of the recent datapoints first. */
+/** Builds the StateReasonData JSON, with the recent datapoints in chronological order. */
 export const reasonDataOf = (plan: MetricAlarmPlan, { points, now }: ReasonFacts): string => {
   const [oldest] = points;
   return JSON.stringify({

@@ -12,7 +12,7 @@ export interface Source {
   readonly now: number;
 }
 
-/** GetMetricData. All points are returned at once: paging by `MaxDatapoints` is not simulated. */
+/** GetMetricData. Returns all points in one response: pagination with `MaxDatapoints` is not simulated. */
 export const getMetricData = (
   { MetricDataQueries = [], StartTime, EndTime, ScanBy }: GetMetricDataCommandInput,
   { store, now }: Source,
@@ -64,7 +64,7 @@ export const statisticOf = ({ Metric, Period, Stat, Unit }: MetricStat, id: stri
 const parseQueries = (queries: readonly MetricDataQuery[]) =>
   queries.map(({ Id = '', MetricStat, Label, ReturnData }) => {
     if (!/^[a-z][A-Za-z0-9_]*$/.test(Id)) throw validationError(`Invalid metrics list: invalid id '${Id}'`);
-    if (!MetricStat) throw validationError(`The sandbox evaluates no metric math: '${Id}' must have a MetricStat.`);
+    if (!MetricStat) throw validationError(`The sandbox does not support metric math: '${Id}' must have a MetricStat.`);
     const label = Label ?? MetricStat.Metric?.MetricName ?? Id;
     return { id: Id, label, returnData: ReturnData ?? true, source: statisticOf(MetricStat, Id) };
   });

@@ -3,7 +3,10 @@ import { isPeriod, type Source } from './metric-data.ts';
 import { datapoints, isStatistic } from './metric-store.ts';
 import { badCombination, invalidValue, missing } from './ports.ts';
 
-/** GetMetricStatistics. Answers one datapoint for each period with data, in order of time. AWS promises no order. */
+/**
+ * GetMetricStatistics. Returns one datapoint for each period with data, in chronological order. AWS does not guarantee
+ * any order.
+ */
 export const getMetricStatistics = (
   input: GetMetricStatisticsCommandInput,
   { store, now }: Source,
@@ -36,7 +39,7 @@ export const getMetricStatistics = (
 };
 
 const statisticsOf = ({ Statistics = [], ExtendedStatistics = [] }: GetMetricStatisticsCommandInput) => {
-  if (ExtendedStatistics.length > 0) throw badCombination('The sandbox computes no percentiles: ask for Statistics.');
+  if (ExtendedStatistics.length > 0) throw badCombination('The sandbox does not compute percentiles: use Statistics.');
   if (Statistics.length === 0) throw missing('Statistics');
   const wrong = Statistics.find((statistic) => !isStatistic(statistic));
   if (wrong !== undefined) throw invalidValue(wrong, 'Statistics');

@@ -6,9 +6,7 @@ export interface MetricId {
   readonly dimensions: readonly Dimension[];
 }
 
-/**
- * One datum as it was put. `at` is rounded down to the metric's resolution, which is a minute for a standard metric.
- */
+/** A stored datum. `at` is rounded down to the metric's resolution, which is one minute for a standard metric. */
 export interface Sample {
   readonly at: number;
   readonly visibleAt: number;
@@ -26,7 +24,10 @@ interface Window {
   readonly seenAt: number;
 }
 
-/** CloudWatch keeps high-resolution data for 3 h (model of GetMetricData); the sandbox keeps all data that long. */
+/**
+ * CloudWatch retains high-resolution data for 3 h (GetMetricData model). The sandbox applies this retention to all
+ * data.
+ */
 const RETENTION_MS = 3 * 3_600_000;
 
 const pairs = (dimensions: readonly Dimension[]): (readonly [string, string])[] =>
@@ -35,11 +36,11 @@ const pairs = (dimensions: readonly Dimension[]): (readonly [string, string])[] 
 const keyOf = ({ namespace, name, dimensions }: MetricId): string =>
   JSON.stringify([namespace, name, ...pairs(dimensions)]);
 
-/** The metrics of one Region. Every distinct set of dimensions is a metric of its own. */
+/** The metrics of one Region. Each distinct set of dimensions is a separate metric. */
 export class MetricStore {
   readonly #metrics = new Map<string, { readonly id: MetricId; samples: Sample[] }>();
 
-  /** Also drops samples that are older than the retention, so that memory stays bounded. */
+  /** Also drops samples that are older than the retention period, to keep memory bounded. */
   put(id: MetricId, { sample, now }: { sample: Sample; now: number }): void {
     const key = keyOf(id);
     const metric = this.#metrics.get(key) ?? { id, samples: [] };
@@ -71,7 +72,7 @@ const plain: Readonly<Record<string, (samples: readonly Sample[]) => number>> = 
   Maximum: (samples) => samples.reduce((most, { maximum }) => Math.max(most, maximum), Number.NEGATIVE_INFINITY),
 };
 
-/** Whether the sandbox computes this statistic. It computes no percentiles. */
+/** Whether the sandbox supports this statistic. Percentiles are not supported. */
 export const isStatistic = (name: string): boolean => name in plain;
 
 export interface Datapoint {

@@ -3,9 +3,14 @@ import type { Clock } from '../../../clock.ts';
 import type { History } from '../../../history.ts';
 import { AwsError } from '../../service.ts';
 
-/** CloudWatch's delays. AWS publishes how often alarms are evaluated, but guarantees no delay for metrics. */
+/**
+ * CloudWatch delays. AWS documents how often alarms are evaluated, but does not guarantee how quickly metrics appear.
+ */
 export interface CloudwatchDelays {
-  /** Time from the arrival of a sample until alarms and queries see it. AWS names no figure; seconds are usual. */
+  /**
+   * Time from ingestion until a sample is visible to alarms and queries. AWS does not publish a figure; a few seconds
+   * is typical.
+   */
   readonly visibilityMs: number;
   /** Time between evaluations of alarms with periods of 60 s or more. With 0, only `evaluateNow` evaluates them. */
   readonly standardEvaluationMs: number;
@@ -26,16 +31,16 @@ export const cloudwatchDelays: CloudwatchDelays = {
   extraPeriods: 2,
 };
 
-/** What an alarm sends to Lambda: an asynchronous invocation, by `lambda.alarms.cloudwatch.amazonaws.com`. */
+/** A Lambda alarm action: an asynchronous invocation by `lambda.alarms.cloudwatch.amazonaws.com`. */
 export interface LambdaAlarmAction {
   readonly region: string;
-  /** May carry a version or an alias. */
+  /** May include a version or an alias. */
   readonly functionArn: string;
   readonly alarmArn: string;
   readonly event: CloudWatchAlarmEvent;
 }
 
-/** What an alarm sends to SNS, as the service principal `cloudwatch.amazonaws.com`. */
+/** An SNS alarm action, published by the `cloudwatch.amazonaws.com` service principal. */
 export interface SnsAlarmAction {
   readonly region: string;
   readonly topicArn: string;
@@ -45,7 +50,7 @@ export interface SnsAlarmAction {
   readonly message: string;
 }
 
-/** Receives the actions of alarms. Each function is called once per transition and action, and returns at once. */
+/** Receives alarm actions. Each function is called once per transition and action, and returns immediately. */
 interface AlarmActions {
   readonly lambda: (action: LambdaAlarmAction) => void;
   readonly sns: (action: SnsAlarmAction) => void;
@@ -56,7 +61,7 @@ export interface CloudwatchDependencies {
   readonly history: History;
   readonly account: string;
   readonly actions: AlarmActions;
-  /** No alarm is evaluated in a dark Region. */
+  /** Alarms are not evaluated in an unreachable Region. */
   readonly isDark?: (region: string) => boolean;
   readonly delays?: Partial<CloudwatchDelays>;
 }

@@ -9,7 +9,7 @@ interface Arrival {
 
 type Figures = Pick<Sample, 'count' | 'sum' | 'minimum' | 'maximum'>;
 
-/** The values of a datum, from `Value`, from `Values` with `Counts`, or from `StatisticValues`. */
+/** Computes a datum's statistics from `Value`, from `Values` with `Counts`, or from `StatisticValues`. */
 const figures = ({ Value, Values, Counts = [], StatisticValues }: MetricDatum, place: string): Figures => {
   if (StatisticValues) {
     const { SampleCount: count = 0, Sum: sum = 0, Minimum: minimum = 0, Maximum: maximum = 0 } = StatisticValues;
@@ -28,9 +28,7 @@ const figures = ({ Value, Values, Counts = [], StatisticValues }: MetricDatum, p
   };
 };
 
-/**
- * The samples that a PutMetricData request adds, in the request's order. One invalid part refuses the whole request.
- */
+/** Converts a PutMetricData request to samples, in request order. One invalid datum fails the whole request. */
 export const samplesOf = (
   { Namespace, MetricData = [], EntityMetricData = [] }: Partial<PutMetricDataCommandInput>,
   { now, visibilityMs }: Arrival,
@@ -59,7 +57,7 @@ interface Embedded {
 }
 
 /**
- * The metrics that a log line carries in CloudWatch's embedded metric format; none for any other line.
+ * Extracts the metrics from a log line in CloudWatch embedded metric format. Returns an empty list for any other line.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/CloudWatch_Embedded_Metric_Format_Specification.html
  */
 export const embeddedMetrics = (line: string): Embedded[] => {

@@ -8,24 +8,24 @@ type NewState = Pick<AlarmState, 'value' | 'reason' | 'reasonData' | 'triggering
 
 export interface Transitions {
   /**
-   * Sets the state. If the value changes, the change is recorded, the actions run once, and parent composites are
-   * evaluated.
+   * Sets the state. If the value changes, records the change, runs the actions once and evaluates the parent composite
+   * alarms.
    */
   readonly enter: (home: RegionState, alarm: Alarm, next: NewState & { readonly forced?: boolean }) => void;
   /**
-   * Evaluates a composite's rule. `because` is the cause that the new reason names: the composite's own change, or a
-   * child.
+   * Evaluates a composite alarm's rule. `cause` appears in the new state reason: either a change to the composite
+   * alarm, or a child.
    */
   readonly evaluate: (home: RegionState, composite: CompositeAlarm, because: Alarm | 'created' | 'updated') => void;
   /** Runs the actions of a composite whose suppression has ended. */
   readonly release: (home: RegionState, composite: CompositeAlarm) => void;
 }
 
-/** The alarm that a rule names, by name or by ARN. */
+/** Finds an alarm by name or ARN. */
 export const namedAlarm = ({ alarms }: RegionState, reference: string): Alarm | undefined =>
   alarms.get(reference) ?? [...alarms.values()].find(({ arn }) => arn === reference);
 
-/** The composites whose rules name this alarm. */
+/** Lists the composite alarms whose rules refer to this alarm. */
 export const parentsOf = (home: RegionState, alarm: Alarm): CompositeAlarm[] =>
   [...home.alarms.values()].filter(
     (other): other is CompositeAlarm =>
@@ -36,7 +36,8 @@ const suppressorOf = (home: RegionState, { settings: { ActionsSuppressor } }: Co
   ActionsSuppressor === undefined ? undefined : namedAlarm(home, ActionsSuppressor);
 
 /**
- * Actions wait while the suppressor is in ALARM. They also wait for a period: for it to get there, or after it has left.
+ * Actions are suppressed while the suppressor is in ALARM. They are also delayed by the wait period before it enters
+ * ALARM, and by the extension period after it leaves.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/Create_Composite_Alarm_Suppression.html
  */
 const suppressedUntil = (
@@ -92,8 +93,8 @@ const compositeState = (composite: CompositeAlarm, because: Alarm | 'created' | 
 };
 
 /**
- * How alarms change state. Only a change of the value starts actions, so no action is sent twice. A composite is
- * evaluated only when a child changes or its rule is put, so a forced state (SetAlarmState) lasts until then.
+ * Implements alarm state changes. Actions only run when the value changes, so none is sent twice. A composite alarm is
+ * only evaluated when a child changes or its rule is put, so a forced state (SetAlarmState) lasts until then.
  */
 export const createTransitions = (dependencies: CloudwatchDependencies): Transitions => {
   const { clock, history, account, actions, isDark = () => false } = dependencies;
@@ -113,7 +114,7 @@ export const createTransitions = (dependencies: CloudwatchDependencies): Transit
       name: alarm.name,
       detail: { type: alarm.kind, from: previous.value, to: next.value, reason: next.reason, forced },
     });
-    // A change of state discards the wait of the change before it.
+    // A state change discards the pending wait from the previous change.
     if (alarm.kind === 'composite' && suppressorOf(home, alarm))
       alarm.suppression = { previous, until: suppressedUntil(home, alarm, { now, period: 'Wait' }) };
     else perform({ region: home.region, account, alarm, previous }, actions);

@@ -1,16 +1,18 @@
 import { AwsError } from '../../service.ts';
 import { type Condition, type Operand, parseCondition, parseUpdate, type Update } from './expression.ts';
 
-/** An object of DynamoDB's JSON, as on the wire. */
+/** An object in DynamoDB's JSON wire format. */
 export type Wire = Readonly<Record<string, unknown>>;
 
-/** An item or a key: typed values by attribute. Items are never changed in place: a new one replaces the old one. */
+/** An item or a key: typed values by attribute name. Items are immutable, so an update replaces the item. */
 export type Item = Wire;
 
 export const isObject = (value: unknown): value is Wire =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Typed attribute values as plain values, for the history: short, and readable by a checker. */
+/**
+ * Converts typed attribute values to plain values, which are shorter in the history and easier for checkers to read.
+ */
 export const plain = (item: Item): Record<string, unknown> =>
   Object.fromEntries(Object.entries(item).map(([name, value]) => [name, plainValue(value)]));
 
@@ -43,10 +45,10 @@ const KNOWN = new Set([
   ...EXPRESSIONS,
 ]);
 
-/** Refuses members that the sandbox does not support and, as DynamoDB does, placeholders that no expression uses. */
+/** Rejects members that the sandbox does not support. Like DynamoDB, also rejects unused placeholders. */
 export const refuseUnknown = (input: Wire): void => {
   const unknown = Object.keys(input).find((member) => !KNOWN.has(member));
-  if (unknown) throw new AwsError('ValidationException', `The sandbox's DynamoDB does not know ${unknown}`);
+  if (unknown) throw new AwsError('ValidationException', `The sandbox's DynamoDB does not support ${unknown}`);
   const used = new Set(EXPRESSIONS.flatMap((name) => String(input[name]).match(/[#:]\w+/g) ?? []));
   const { names, values } = bindings(input);
   for (const [kind, given] of Object.entries({ Names: names, Values: values })) {
@@ -60,7 +62,7 @@ export const refuseUnknown = (input: Wire): void => {
   }
 };
 
-/** Caches parsed expressions: there are few of them, and every run uses the same. */
+/** Caches parsed expressions. There are only a few, and every run uses the same ones. */
 const cached = <T>(parse: (text: string) => T): ((text: string) => T) => {
   const known = new Map<string, T>();
   return (text) => {
@@ -99,8 +101,8 @@ export const holds = (condition: Condition, item: Item, bound: Bindings): boolea
 };
 
 /**
- * The item after an update. Every SET reads the item as it was before. Throws if an expression reads a missing
- * attribute, or changes a map that does not exist.
+ * Returns the item after an update. Every SET reads the original item. Throws if an expression reads a missing
+ * attribute or modifies a map that does not exist.
  */
 export const updated = (update: Update, item: Item, bound: Bindings): Item => {
   const values = update.set.map(({ path, value }) => {
@@ -153,7 +155,9 @@ const at = (item: Item, path: readonly string[], bound: Bindings): unknown => {
   return found;
 };
 
-/** A missing attribute equals no value and has no order. The same holds for values of different types. */
+/**
+ * A missing attribute is neither equal to nor ordered against any value. The same applies to values of different types.
+ */
 const compares = (operator: string, left: unknown, right: unknown): boolean => {
   const [leftType, leftValue] = typed(left);
   const [rightType, rightValue] = typed(right);

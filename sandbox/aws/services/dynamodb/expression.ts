@@ -14,7 +14,9 @@ export interface Update {
   readonly remove: readonly (readonly string[])[];
 }
 
-/** Reads a condition: comparisons, attribute_exists, attribute_not_exists, AND, OR, NOT. Refuses anything else. */
+/**
+ * Parses a condition with comparisons, attribute_exists, attribute_not_exists, AND, OR and NOT. Rejects anything else.
+ */
 export const parseCondition = (text: string): Condition => {
   const words = new Words(text);
   const condition = readOr(words);
@@ -22,7 +24,7 @@ export const parseCondition = (text: string): Condition => {
   return condition;
 };
 
-/** Reads an UpdateExpression of SET and REMOVE clauses. */
+/** Parses an UpdateExpression with SET and REMOVE clauses. */
 export const parseUpdate = (text: string): Update => {
   const words = new Words(text);
   const set: Update['set'][number][] = [];
@@ -82,32 +84,32 @@ const readPath = (words: Words): string[] => {
 };
 
 class Words {
-  readonly #words: readonly string[];
+  readonly #tokens: readonly string[];
   readonly #text: string;
-  #at = 0;
+  #position = 0;
 
   constructor(text: string) {
     this.#text = text;
-    this.#words = text.match(/[#:\w.]+|<>|<=|>=|[^\s]/g) ?? [];
+    this.#tokens = text.match(/[#:\w.]+|<>|<=|>=|[^\s]/g) ?? [];
   }
 
   get next(): string {
-    return this.#words[this.#at] ?? '';
+    return this.#tokens[this.#position] ?? '';
   }
 
   get done(): boolean {
-    return this.#at >= this.#words.length;
+    return this.#position >= this.#tokens.length;
   }
 
   take(): string {
     const word = this.next;
-    this.#at += 1;
+    this.#position += 1;
     return word;
   }
 
   accept(word: string): boolean {
     if (this.next.toLowerCase() !== word) return false;
-    this.#at += 1;
+    this.#position += 1;
     return true;
   }
 
@@ -120,7 +122,7 @@ class Words {
   }
 
   unknown(word: string): AwsError {
-    const message = `The sandbox's DynamoDB does not know ${JSON.stringify(word)} in: ${this.#text}`;
+    const message = `The sandbox's DynamoDB does not support ${JSON.stringify(word)} in: ${this.#text}`;
     return new AwsError('ValidationException', message);
   }
 }

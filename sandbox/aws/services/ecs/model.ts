@@ -6,22 +6,24 @@ export interface ServiceRef {
   readonly service: string;
 }
 
-/** The variables of a task, by name. */
+/** A task's environment variables, by name. */
 export type Environment = Readonly<Record<string, string>>;
 
-/** What a task tells ECS. A report after `exited`, or after ECS has stopped the task, is ignored. */
+/**
+ * Callbacks through which a task reports to ECS. Reports are ignored after `exited`, or after ECS has stopped the task.
+ */
 export interface TaskReports {
   readonly healthy: () => void;
   readonly exited: (reason: string) => void;
 }
 
-/** Starts what a task is, such as a process. The returned function stops it. */
+/** Starts a task's workload, such as a process. The returned function stops it. */
 export type RunTask = (
   task: ServiceRef & { readonly id: string; readonly environment: Environment },
   reports: TaskReports,
 ) => () => void | Promise<void>;
 
-/** A task that runs nothing, and is always healthy. */
+/** A task that runs nothing and is always healthy. */
 export const idleTask: RunTask = (_, { healthy }) => {
   healthy();
   return () => {};
@@ -33,27 +35,27 @@ export const failingTask: RunTask = (_, { exited }) => {
   return () => {};
 };
 
-/** A service, and the one container of its task definition. */
+/** The settings of a service and of the single container in its task definition. */
 export interface ServiceSettings {
   readonly desiredCount: number;
   readonly controller: DeploymentControllerType;
   readonly schedulingStrategy: SchedulingStrategy;
-  /** The percentages and the circuit breaker are played. The other members are only reported. */
+  /** The percentages and the circuit breaker are simulated. The other members are only returned by the API. */
   readonly deploymentConfiguration: DeploymentConfiguration;
   readonly image: string;
-  /** The name or ARN of a parameter, by the name of its variable. */
+  /** Maps each variable name to a parameter name or ARN. */
   readonly secrets: Readonly<Record<string, string>>;
-  /** The variables whose values stand in the task definition. */
+  /** The variables whose values are set in the task definition. */
   readonly environment: Environment;
   readonly runTask: RunTask;
   /**
-   * Whether a deployment that a rollback revives gets a new `createdAt`. AWS does not document that, and one published
-   * answer has a new date.
+   * Whether a deployment that a rollback reactivates gets a new `createdAt`. AWS does not document this, but one
+   * published response shows a new date.
    */
   readonly rollbackRenewsDate: boolean;
 }
 
-/** What a revision of the task definition holds. */
+/** The contents of a task definition revision. */
 export type Revision = Pick<ServiceSettings, 'image' | 'secrets' | 'environment'>;
 
 export const usualSettings: ServiceSettings = {
@@ -75,19 +77,19 @@ export const usualSettings: ServiceSettings = {
 
 /** In milliseconds. */
 export interface EcsDelays {
-  /** From the launch of a task until it reads its secrets and runs. */
+  /** Time from launch until a task reads its secrets and starts running. */
   readonly provision: number;
-  /** From the task's report that it is healthy until ECS counts it as healthy. */
+  /** Time from a task reporting healthy until ECS counts it as healthy. */
   readonly healthCheck: number;
-  /** How long an old task still runs after ECS has decided to stop it. */
+  /** How long an old task keeps running after ECS decides to stop it. */
   readonly drain: number;
-  /** From a failed task until the next launch. */
+  /** Time from a task failure until the next launch. */
   readonly relaunch: number;
-  /** How old the state is that reads return. */
+  /** The age of the state that reads return. */
   readonly readLag: number;
 }
 
-/** Guesses. Users report rollouts of 3 to 11 minutes, and these add up to 3. */
+/** Estimates. Users report rollouts of 3 to 11 minutes, and these delays add up to 3 minutes. */
 export const usualEcsDelays: EcsDelays = {
   provision: 45_000,
   healthCheck: 75_000,
@@ -96,7 +98,7 @@ export const usualEcsDelays: EcsDelays = {
   readLag: 2_000,
 };
 
-/** `relaunch` is not 0, because a task that always fails would then keep the process busy. */
+/** `relaunch` is not 0, because a task that always fails would otherwise cause a busy loop. */
 export const noEcsDelays: EcsDelays = { provision: 0, healthCheck: 0, drain: 0, relaunch: 100, readLag: 0 };
 
 export interface Deployment {
@@ -104,11 +106,11 @@ export interface Deployment {
   createdAt: number;
   rolloutState: 'IN_PROGRESS' | 'COMPLETED' | 'FAILED';
   rolloutStateReason: string;
-  /** Tasks that failed since the last one became healthy. */
+  /** The number of tasks that have failed since a task last became healthy. */
   failedTasks: number;
 }
 
-/** One entry of `ListServiceDeployments`. A rollback revives an old `Deployment`, but adds no rollout. */
+/** An entry in `ListServiceDeployments`. A rollback reactivates an old `Deployment` but does not add a rollout. */
 export interface Rollout {
   readonly deployment: string;
   readonly createdAt: number;
@@ -119,16 +121,16 @@ export interface Rollout {
 export interface Task {
   readonly id: string;
   readonly deployment: string;
-  /** `running`: not yet known to be healthy. `draining`: about to be stopped, and still at work. */
+  /** `running`: not yet known to be healthy. `draining`: about to be stopped, but still running. */
   state: 'pending' | 'running' | 'healthy' | 'draining';
   /** Empty while the task is pending. */
   environment: Environment;
 }
 
-/** All that reads can tell of a service at one moment. */
+/** A point-in-time snapshot of everything that the API reports about a service. */
 export interface ServiceState {
   readonly settings: Omit<ServiceSettings, 'runTask'>;
-  /** The first is the PRIMARY one. */
+  /** The PRIMARY deployment comes first. */
   readonly deployments: readonly Readonly<Deployment>[];
   /** Newest first. */
   readonly rollouts: readonly Readonly<Rollout>[];

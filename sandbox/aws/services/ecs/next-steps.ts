@@ -8,8 +8,8 @@ interface Facts {
 }
 
 /**
- * The tasks that the scheduler stops now: those of older deployments, and those above the desired count. A healthy task
- * goes only while `minimumHealthyPercent` of the desired count, rounded up, stay healthy.
+ * Returns the tasks to stop next: those from older deployments, and any above the desired count. A healthy task is only
+ * stopped if `minimumHealthyPercent` of the desired count, rounded up, remains healthy.
  * https://docs.aws.amazon.com/AmazonECS/latest/APIReference/API_DeploymentConfiguration.html
  */
 export const tasksToStop = ({ settings, primary, tasks }: Facts): readonly Task[] => {
@@ -24,7 +24,7 @@ export const tasksToStop = ({ settings, primary, tasks }: Facts): readonly Task[
   return [...unwanted.filter((task) => !isHealthy(task)), ...unwanted.filter(isHealthy).slice(0, dispensable)];
 };
 
-/** How many tasks the scheduler launches now. All tasks together stay within `maximumPercent`, rounded down. */
+/** Returns the number of tasks to launch next. The total stays within `maximumPercent`, rounded down. */
 export const countToLaunch = ({ settings, primary, tasks }: Facts): number => {
   const { desiredCount, deploymentConfiguration } = settings;
   const most = Math.floor((desiredCount * (deploymentConfiguration.maximumPercent ?? 200)) / 100);
@@ -32,12 +32,12 @@ export const countToLaunch = ({ settings, primary, tasks }: Facts): number => {
   return Math.max(0, Math.min(desiredCount - own.length, most - tasks.length));
 };
 
-/** Whether only the PRIMARY deployment has tasks, as many as desired, and all healthy. */
+/** Whether the service has the desired number of tasks, all healthy and all in the PRIMARY deployment. */
 export const isSteady = ({ settings, primary, tasks }: Facts): boolean =>
   tasks.length === settings.desiredCount && tasks.every((task) => task.deployment === primary && isHealthy(task));
 
 /**
- * How many failed tasks trip the circuit breaker: half the desired count, but from 3 to 200.
+ * The number of failed tasks that trips the circuit breaker: half the desired count, clamped to between 3 and 200.
  * https://docs.aws.amazon.com/AmazonECS/latest/developerguide/deployment-circuit-breaker.html
  */
 export const failureThreshold = (desiredCount: number): number =>

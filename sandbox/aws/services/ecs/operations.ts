@@ -45,7 +45,7 @@ export const operationsOf = (clusters: Clusters): Service['operations'] => ({
   UpdateService: (request: UpdateServiceRequest, call: Call) => update(find(clusters, request, call), request, call),
 });
 
-/** A service that does not exist is listed under `failures`, and does not fail the request. */
+/** A missing service is listed under `failures` and does not fail the request. */
 const describe = (clusters: Clusters, request: DescribeServicesRequest, call: Call): DescribeServicesResponse => {
   const names = (request.services ?? []).map(nameIn);
   if (names.length < 1 || names.length > 10) throw invalid('services must have from 1 to 10 items.');
@@ -116,7 +116,7 @@ const update = (
   call: Call,
 ): UpdateServiceResponse => {
   const [unplayed] = Object.keys(others);
-  if (unplayed) throw invalid(`The sandbox does not change ${unplayed}.`);
+  if (unplayed) throw invalid(`The sandbox does not support changing ${unplayed}.`);
   const { controller } = scheduler.state.settings;
   if (forceNewDeployment && controller !== 'ECS')
     throw invalid(`Unable to force a new deployment on services with a ${controller} deployment controller.`);
@@ -138,7 +138,7 @@ const servicesIn = (clusters: Clusters, { cluster }: Pick<UpdateServiceRequest, 
   return services;
 };
 
-/** Requests give a name or an ARN. Only the cluster may be left out. */
+/** Requests specify a name or an ARN. Only the cluster is optional. */
 const nameIn = (reference = 'default'): string => reference.slice(reference.lastIndexOf('/') + 1);
 
 const invalid = (message: string): AwsError => new AwsError('InvalidParameterException', message);

@@ -2,28 +2,28 @@ import type { Deployment, Revision, Rollout, ServiceSettings, ServiceState, Task
 import { countToLaunch, failureThreshold, isSteady, tasksToStop } from './next-steps.ts';
 import { environmentOf, type Surroundings, Tasks } from './tasks.ts';
 
-/** How often a new service looks whether its parameters exist. */
+/** How often a new service checks whether its parameters exist. */
 const lookMs = 500;
 
-/** Keeps one service at its desired count, and plays its rolling deployments. */
+/** Keeps a service at its desired count and simulates its rolling deployments. */
 export class Scheduler {
-  readonly #around: Surroundings;
+  readonly #context: Surroundings;
   readonly #tasks: Tasks;
   readonly #rollouts: Rollout[] = [];
-  /** The states of the past, oldest first, for reads that lag. */
+  /** Past states, oldest first, for eventually consistent reads. */
   readonly #states: { readonly at: number; readonly state: ServiceState }[] = [];
   #settings: ServiceSettings;
   #primary: Deployment;
-  /** The deployments that the PRIMARY one replaces, as long as they have tasks. */
+  /** The deployments that the PRIMARY deployment is replacing, for as long as they have tasks. */
   #replaced: readonly Deployment[] = [];
   #lastCompleted: Deployment | undefined;
-  /** The revision of that deployment, once a release has replaced it. */
+  /** The revision of the last completed deployment, once a release has replaced it. */
   #lastRevision: Revision | undefined;
-  /** No task is launched before the parameters first exist, for a while after a task failed, or after the end. */
+  /** Tasks are not launched until the parameters exist, for a while after a task fails, or after `stop`. */
   #launching: 'not-yet' | 'yes' | 'after-a-pause' | 'never-again' = 'not-yet';
 
   constructor(around: Surroundings, settings: ServiceSettings) {
-    this.#around = around;
+    this.#context = around;
     this.#settings = settings;
     this.#tasks = new Tasks(around, {
       settings: () => this.#settings,
@@ -41,13 +41,13 @@ export class Scheduler {
     return { settings, deployments, rollouts: this.#rollouts.map(copy), tasks: this.#tasks.all.map(copy) };
   }
 
-  /** The state that a read returns now. */
+  /** The state that a read currently returns. */
   get visibleState(): ServiceState {
-    const seenUpTo = this.#around.now() - this.#around.delays.readLag;
+    const seenUpTo = this.#context.now() - this.#context.delays.readLag;
     return (this.#states.findLast(({ at }) => at <= seenUpTo) ?? this.#states[0])?.state ?? this.state;
   }
 
-  /** Starts a deployment, which supersedes one that is under way. Returns its id. */
+  /** Starts a deployment, superseding any that is in progress. Returns its id. */
   deploy(): string {
     this.#finishRollout('STOPPED');
     this.#replaced = [this.#primary, ...this.#replaced];
@@ -56,7 +56,7 @@ export class Scheduler {
     return this.#primary.id;
   }
 
-  /** Deploys another revision of the task definition. A rollback brings the present one back. */
+  /** Deploys a new task definition revision. A rollback restores the current revision. */
   release(revision: Partial<Revision>): string {
     const { image, secrets, environment } = this.#settings;
     this.#lastRevision ??= { image, secrets, environment };
@@ -69,7 +69,9 @@ export class Scheduler {
     this.#step();
   }
 
-  /** Fails the deployment that is under way. With `rollback`, the last completed one returns, with its id. */
+  /**
+   * Fails the deployment in progress. With `rollback`, reactivates the last completed deployment under its original id.
+   */
   fail(reason: string, { rollback }: { readonly rollback: boolean }): void {
     const [failed, earlier, [rollout]] = [this.#primary, this.#lastCompleted, this.#rollouts];
     if (failed.rolloutState !== 'IN_PROGRESS') return;
@@ -79,13 +81,13 @@ export class Scheduler {
       this.#replaced = [failed, ...this.#replaced.filter((each) => each !== earlier)];
       this.#primary = earlier;
       this.#settings = { ...this.#settings, ...this.#lastRevision };
-      if (this.#settings.rollbackRenewsDate) earlier.createdAt = this.#around.now();
+      if (this.#settings.rollbackRenewsDate) earlier.createdAt = this.#context.now();
       this.#setState('IN_PROGRESS', `ECS deployment circuit breaker: rolling back to deploymentId ${earlier.id}.`);
     } else this.#finishRollout(rollout?.status === 'ROLLBACK_IN_PROGRESS' ? 'ROLLBACK_FAILED' : 'STOPPED');
     this.#step();
   }
 
-  /** Every task dies, and new ones of the PRIMARY deployment take their place. */
+  /** Kills every task. New tasks from the PRIMARY deployment replace them. */
   killTasks(): void {
     void this.#tasks.endAll('killed');
     this.#step();
@@ -98,8 +100,8 @@ export class Scheduler {
 
   #awaitParameters(): void {
     if (this.#launching !== 'not-yet') return;
-    if (!environmentOf(this.#settings.secrets, this.#around.parameter))
-      return void this.#around.later(lookMs, () => this.#awaitParameters());
+    if (!environmentOf(this.#settings.secrets, this.#context.parameter))
+      return void this.#context.later(lookMs, () => this.#awaitParameters());
     this.#launching = 'yes';
     this.#step();
   }
@@ -121,7 +123,7 @@ export class Scheduler {
 
   #pause(): void {
     this.#launching = 'after-a-pause';
-    this.#around.later(this.#around.delays.relaunch, () => {
+    this.#context.later(this.#context.delays.relaunch, () => {
       if (this.#launching === 'after-a-pause') this.#launching = 'yes';
       this.#step();
     });
@@ -135,7 +137,7 @@ export class Scheduler {
       for (let left = countToLaunch(facts()); left > 0; left--) this.#tasks.launch(id);
     this.#replaced = this.#replaced.filter((old) => this.#tasks.all.some(({ deployment }) => deployment === old.id));
     if (rolloutState === 'IN_PROGRESS' && isSteady(facts())) this.#complete();
-    this.#states.push({ at: this.#around.now(), state: this.state });
+    this.#states.push({ at: this.#context.now(), state: this.state });
     if (this.#states.length > statesKept) this.#states.shift();
   }
 
@@ -147,8 +149,8 @@ export class Scheduler {
   }
 
   #newDeployment(): Deployment {
-    const id = `ecs-svc/${String(this.#around.nextNumber()).padStart(19, '0')}`;
-    const createdAt = this.#around.now();
+    const id = `ecs-svc/${String(this.#context.nextNumber()).padStart(19, '0')}`;
+    const createdAt = this.#context.now();
     this.#rollouts.unshift({ deployment: id, createdAt, status: 'IN_PROGRESS' });
     const rolloutStateReason = `ECS deployment ${id} in progress.`;
     return { id, createdAt, rolloutState: 'IN_PROGRESS', rolloutStateReason, failedTasks: 0 };
@@ -156,14 +158,15 @@ export class Scheduler {
 
   #setState(rolloutState: Deployment['rolloutState'], rolloutStateReason: string): void {
     Object.assign(this.#primary, { rolloutState, rolloutStateReason });
-    this.#around.note('ecs:RolloutState', { deployment: this.#primary.id, rolloutState, reason: rolloutStateReason });
+    this.#context.note('ecs:RolloutState', { deployment: this.#primary.id, rolloutState, reason: rolloutStateReason });
   }
 
   #finishRollout(status: Rollout['status']): void {
     const [rollout] = this.#rollouts;
-    if (rollout && rollout.finishedAt === undefined) Object.assign(rollout, { status, finishedAt: this.#around.now() });
+    if (rollout && rollout.finishedAt === undefined)
+      Object.assign(rollout, { status, finishedAt: this.#context.now() });
   }
 }
 
-/** A read that lags by more states than these returns the oldest one. */
+/** A read that lags by more than this many states returns the oldest one. */
 const statesKept = 200;

@@ -1,11 +1,11 @@
 import type { EcsDelays, Environment, ServiceRef, ServiceSettings, Task } from './model.ts';
 
-/** What the tasks and the scheduler of one service need from their Region. */
+/** The Regional dependencies of a service's tasks and scheduler. */
 export interface Surroundings {
   readonly ref: ServiceRef;
   readonly delays: EcsDelays;
   readonly now: () => number;
-  /** Calls back after `ms`, but not while the Region is dark. */
+  /** Calls back after `ms`, but not while the Region is unreachable. */
   readonly later: (ms: number, callback: () => void) => void;
   /** The value of a parameter, by its name or ARN. */
   readonly parameter: (reference: string) => string | undefined;
@@ -17,19 +17,19 @@ export interface Surroundings {
 
 interface Owner {
   readonly settings: () => ServiceSettings;
-  /** Called after each step that a task takes by itself. */
+  /** Called whenever a task changes state on its own. */
   readonly onChange: (task: Task, change: 'running' | 'healthy' | 'failed' | 'stopped') => void;
 }
 
-/** The tasks of one service, from their launch until they have stopped. */
+/** Manages a service's tasks from launch until they stop. */
 export class Tasks {
-  readonly #around: Surroundings;
+  readonly #context: Surroundings;
   readonly #owner: Owner;
-  /** Each task, with the function that stops what it runs. */
+  /** Maps each task to the function that stops its workload. */
   readonly #tasks = new Map<Task, () => void | Promise<void>>();
 
   constructor(around: Surroundings, owner: Owner) {
-    this.#around = around;
+    this.#context = around;
     this.#owner = owner;
   }
 
@@ -38,17 +38,17 @@ export class Tasks {
   }
 
   launch(deployment: string): void {
-    const id = this.#around.nextNumber().toString(16).padStart(32, '0');
+    const id = this.#context.nextNumber().toString(16).padStart(32, '0');
     const task: Task = { id, deployment, state: 'pending', environment: {} };
     this.#tasks.set(task, () => {});
-    this.#around.later(this.#around.delays.provision, () => this.#run(task));
+    this.#context.later(this.#context.delays.provision, () => this.#run(task));
   }
 
-  /** Only a healthy task has connections to drain. Any other task stops at once. */
+  /** Only healthy tasks have connections to drain. Other tasks stop immediately. */
   retire(task: Task): void {
     if (task.state !== 'healthy') return void this.#end(task, 'replaced');
     task.state = 'draining';
-    this.#around.later(this.#around.delays.drain, () => {
+    this.#context.later(this.#context.delays.drain, () => {
       if (!this.#tasks.has(task)) return;
       void this.#end(task, 'replaced');
       this.#owner.onChange(task, 'stopped');
@@ -61,7 +61,7 @@ export class Tasks {
 
   #run(task: Task): void {
     if (!this.#tasks.has(task)) return;
-    const { ref, delays, later, note, parameter } = this.#around;
+    const { ref, delays, later, note, parameter } = this.#context;
     const { secrets, environment: plain, runTask } = this.#owner.settings();
     const pulled = environmentOf(secrets, parameter);
     if (!pulled) return void this.#fail(task, 'ResourceInitializationError: unable to pull secrets');
@@ -71,7 +71,7 @@ export class Tasks {
     const stop = runTask(
       { ...ref, id: task.id, environment },
       {
-        healthy: () => later(delays.healthCheck, () => this.#pass(task)),
+        healthy: () => later(delays.healthCheck, () => this.#markHealthy(task)),
         exited: (reason) => later(0, () => this.#fail(task, reason)),
       },
     );
@@ -79,7 +79,7 @@ export class Tasks {
     this.#owner.onChange(task, 'running');
   }
 
-  #pass(task: Task): void {
+  #markHealthy(task: Task): void {
     if (!this.#tasks.has(task) || task.state !== 'running') return;
     task.state = 'healthy';
     this.#owner.onChange(task, 'healthy');
@@ -94,12 +94,12 @@ export class Tasks {
   async #end(task: Task, reason: string): Promise<void> {
     const stop = this.#tasks.get(task);
     this.#tasks.delete(task);
-    this.#around.note('ecs:TaskStopped', { task: task.id, deployment: task.deployment, reason });
+    this.#context.note('ecs:TaskStopped', { task: task.id, deployment: task.deployment, reason });
     await stop?.();
   }
 }
 
-/** The variables of a task that starts now. Undefined if one of the parameters does not exist. */
+/** Resolves the variables for a task that is starting. Undefined if any of the parameters does not exist. */
 export const environmentOf = (
   secrets: ServiceSettings['secrets'],
   parameter: Surroundings['parameter'],

@@ -2,7 +2,7 @@ import { crc32 } from 'node:zlib';
 import type { Service, ServiceDeploymentBrief, TaskDefinition } from '@aws-sdk/client-ecs';
 import type { Revision, ServiceRef, ServiceState, Task } from './model.ts';
 
-/** A service as the API shows it. */
+/** Converts a service's state to API responses. */
 
 export type Placed = ServiceRef & { readonly account: string };
 
@@ -10,11 +10,11 @@ const arnOf = ({ region, account }: Placed, resource: string): string => `arn:aw
 
 export const serviceArn = (at: Placed): string => arnOf(at, `service/${at.cluster}/${at.service}`);
 
-/** A revision never changes, and callers rely on that. So its number is derived from what it holds. */
+/** Callers rely on revisions being immutable, so the revision number is derived from the contents. */
 const revisionOf = ({ image, secrets, environment }: Revision): number =>
   crc32(JSON.stringify([image, secrets, environment])) >>> 8;
 
-/** Each service has a family of task definitions of its own. */
+/** Each service has its own task definition family. */
 export const taskDefinitionArn = (at: Placed, settings: ServiceState['settings']): string =>
   arnOf(at, `task-definition/${at.cluster}-${at.service}:${revisionOf(settings)}`);
 
@@ -31,7 +31,7 @@ export const toService = (at: Placed, state: ServiceState): Service => {
     deploymentController: { type: controller },
     deploymentConfiguration,
     taskDefinition: taskDefinitionArn(at, state.settings),
-    // Other controllers have task sets in place of deployments.
+    // Other controllers use task sets instead of deployments.
     ...(controller === 'ECS' && { deployments: toDeployments(at, state) }),
   };
 };
@@ -49,7 +49,7 @@ const toDeployments = (at: Placed, { deployments, tasks, settings }: ServiceStat
     };
   });
 
-/** A task that drains is DEACTIVATING, so neither count has it, although it still works. */
+/** A draining task is DEACTIVATING, so it is in neither count even though it is still running. */
 const countsOf = (tasks: readonly Task[]) => ({
   runningCount: tasks.filter(({ state }) => state === 'running' || state === 'healthy').length,
   pendingCount: tasks.filter(({ state }) => state === 'pending').length,

@@ -4,11 +4,11 @@ import type { GlobalDatastore } from './global-datastore.ts';
 import type { ClusterRef, ClusterSpec, Core, Group, Member } from './model.ts';
 import { refusals } from './refusals.ts';
 
-/** Everything the account has in ElastiCache, in all Regions. */
+/** All of the account's ElastiCache resources, in all Regions. */
 export interface AccountState {
   readonly core: Core;
   readonly clusters: ClusterSpec[];
-  /** Only clusters with such a condition have an entry. */
+  /** Only has entries for clusters that are in one of these states. */
   readonly conditions: Map<ClusterSpec, Condition>;
   readonly snapshots: Snapshot[];
   readonly events: (Event & { readonly region: string })[];
@@ -17,24 +17,24 @@ export interface AccountState {
 
 export type Condition = 'creating' | 'snapshotting' | 'deleting' | 'create-failed' | 'restore-failed';
 
-/** The data of one cluster at one moment. */
+/** A point-in-time copy of a cluster's data. */
 export interface Snapshot {
   readonly name: string;
   readonly region: string;
   readonly cluster: ClusterSpec;
-  /** The node whose data this is. Undefined for a snapshot of every shard. */
+  /** The source node. Undefined for a snapshot of all shards. */
   readonly node: string | undefined;
   readonly takenAt: number;
   status: 'creating' | 'available' | 'exporting' | 'failed' | 'deleted';
-  /** One for each shard. */
+  /** One entry per shard. */
   contents: readonly Content[];
 }
 
-/** A cluster of any kind. In the sandbox, no two of a Region have the same id. */
+/** Finds a cluster of any kind. In the sandbox, cluster ids are unique within a Region. */
 export const findCluster = ({ clusters }: AccountState, region: string, id: string): ClusterSpec | undefined =>
   clusters.find((cluster) => cluster.region === region && cluster.id === id);
 
-/** Each call of ElastiCache sees only one kind. Undefined stands for replication groups. */
+/** Each ElastiCache operation applies to only one kind of cluster. Undefined means replication groups. */
 export const clustersOfKind = ({ clusters }: AccountState, kind: ClusterSpec['kind'], region: string): ClusterSpec[] =>
   clusters.filter((cluster) => cluster.region === region && cluster.kind === kind);
 
@@ -47,11 +47,11 @@ export const findOfKind = (
 export const findGroup = (state: AccountState, region: string, id: string): ClusterSpec | undefined =>
   findOfKind(state, undefined, { region, id });
 
-/** The clusters that have nodes which ElastiCache shows. */
+/** Lists the clusters whose nodes are visible in the ElastiCache API. */
 export const nodeBased = ({ clusters }: AccountState, region: string): ClusterSpec[] =>
   clusters.filter((cluster) => cluster.region === region && cluster.kind !== 'serverless');
 
-/** The Global Datastores that a Region shows, each in the state that the Region believes to be true. */
+/** Lists the Global Datastores that are visible in a Region, each with that Region's view of its state. */
 export const visibleGroups = (
   { datastores }: AccountState,
   region: string,
@@ -71,7 +71,7 @@ export const visibleGroup = (
   return found;
 };
 
-/** The Global Datastore that a cluster belongs to, as the cluster's own Region sees it. */
+/** Finds the Global Datastore that a cluster belongs to, according to the cluster's Region. */
 export const membershipOf = (
   state: AccountState,
   { region, id }: ClusterSpec,

@@ -11,7 +11,7 @@ import { startPromotion } from './promotion.ts';
 import { refusals, required } from './refusals.ts';
 import { startSeparation } from './topology.ts';
 
-/** PrimaryRegion and PrimaryReplicationGroupId name the member that shall become primary. */
+/** PrimaryRegion and PrimaryReplicationGroupId specify the member to promote. */
 export const failoverGlobalReplicationGroup =
   (state: AccountState) =>
   (input: FailoverGlobalReplicationGroupCommandInput, call: Call): FailoverGlobalReplicationGroupResult => {
@@ -23,7 +23,8 @@ export const failoverGlobalReplicationGroup =
     );
     const region = required(input.PrimaryRegion, 'PrimaryRegion');
     const target = memberOf(view, region, required(input.PrimaryReplicationGroupId, 'PrimaryReplicationGroupId'));
-    // The user guide allows a promotion while another change runs. One that has swapped the roles must settle first.
+    // The user guide allows a promotion while another change is in progress. A change that has swapped the roles must
+    // settle first.
     const isSettling = datastore.settlingFrom !== undefined && view.version >= datastore.settlingFrom;
     if (isSettling || (view.status !== 'available' && view.status !== 'modifying')) throw notAvailable(view);
     if (target.status !== 'associated')
@@ -41,7 +42,9 @@ export const failoverGlobalReplicationGroup =
     return { GlobalReplicationGroup: shownGroup(core, datastore.group, true) };
   };
 
-/** Only a secondary can leave, and only while no other change is under way (console guide; service model). */
+/**
+ * Only a secondary can be disassociated, and only when no other change is in progress (console guide; service model).
+ */
 export const disassociateGlobalReplicationGroup =
   (state: AccountState) =>
   (input: DisassociateGlobalReplicationGroupCommandInput, call: Call): FailoverGlobalReplicationGroupResult => {

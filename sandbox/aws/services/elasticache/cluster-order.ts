@@ -4,12 +4,12 @@ import type { NewCluster } from './model.ts';
 import { refusals } from './refusals.ts';
 
 /**
- * The settings of the cluster that a request asks for. Refuses what AWS refuses, and what the sandbox cannot create.
+ * Converts a create request to cluster settings. Rejects anything that AWS rejects or that the sandbox cannot create.
  */
 export const orderOf = (input: CreateReplicationGroupMessage): Omit<NewCluster, 'id' | 'region'> => {
   const { NodeGroupConfiguration: groups = [], AuthToken: password } = input;
   if (input.GlobalReplicationGroupId ?? input.SnapshotName ?? input.PrimaryClusterId)
-    throw refusals.value('The sandbox makes clusters of their own only, empty or from SnapshotArns.');
+    throw refusals.value('The sandbox only creates independent clusters, either empty or from SnapshotArns.');
   if (password && !input.TransitEncryptionEnabled)
     throw refusals.combination('AuthToken can be specified only where TransitEncryptionEnabled is true.');
   const isTlsOptional = input.TransitEncryptionMode === 'preferred';
@@ -45,18 +45,19 @@ const shardsOf = (input: CreateReplicationGroupMessage): Pick<NewCluster, 'clust
   const slots = (input.NodeGroupConfiguration ?? []).flatMap(({ Slots }) => Slots ?? []);
   const shards = input.NumNodeGroups ?? Math.max(1, input.NodeGroupConfiguration?.length ?? 1);
   const isNamed = input.ClusterMode === 'enabled' || /\.cluster\.on$/.test(input.CacheParameterGroupName ?? '');
-  // A cluster of one shard has cluster mode only if the request names that mode, whatever slots the request gives.
+  // A single-shard cluster only has cluster mode enabled if the request specifies that mode, regardless of any slots in
+  // the request.
   const clusterEnabled = isNamed || shards > 1;
   if (clusterEnabled && input.SnapshotArns?.length && slots.length !== shards)
     throw refusals.combination('Slots must be provided when restoring from snapshot ARNs with cluster mode enabled');
   if (slots.some((range, index) => range !== slotsOf(index, shards)))
-    throw refusals.value(`The sandbox spreads slots evenly, not as ${slots.join(', ')}.`);
+    throw refusals.value(`The sandbox distributes slots evenly, not as ${slots.join(', ')}.`);
   return { clusterEnabled, shards };
 };
 
 /**
- * Since version 6 a request names only the major and minor version (`8.0`), and AWS chooses the patch (user guide
- * "Supported engine versions").
+ * From version 6, a request specifies only the major and minor version (`8.0`), and AWS chooses the patch version (user
+ * guide, "Supported engine versions").
  */
 const versionOf = (version: string): string => {
   if (/^([6-9]|\d\d)\.\d+\.\d+$/.test(version))

@@ -7,10 +7,12 @@ import type { Core } from './model.ts';
 import { refusals, required } from './refusals.ts';
 import { findSnapshot, shownSnapshot } from './snapshots.ts';
 
-/** The service principal that writes and reads files of backups. A bucket's policy must allow it. */
+/** The service principal that writes and reads backup files. The bucket policy must allow it. */
 export const principalOf = (region: string): string => `${region}.elasticache-snapshot.amazonaws.com`;
 
-/** The file of a shard: "ElastiCache adds an instance identifier and `.rdb`" (user guide "Exporting a backup"). */
+/**
+ * The object key for a shard: "ElastiCache adds an instance identifier and `.rdb`" (user guide, "Exporting a backup").
+ */
 export const keyOf = (name: string, index: number): string => `${name}-${String(index + 1).padStart(4, '0')}.rdb`;
 
 /**
@@ -24,7 +26,7 @@ export const copySnapshot =
     const snapshot = findSnapshot(state, call.region, required(input.SourceSnapshotName, 'SourceSnapshotName'));
     const name = required(input.TargetSnapshotName, 'TargetSnapshotName');
     const bucket = input.TargetBucket;
-    if (!bucket) throw refusals.value('The sandbox copies snapshots to buckets only: TargetBucket is missing.');
+    if (!bucket) throw refusals.value('The sandbox only copies snapshots to S3: TargetBucket is missing.');
     if (name.length > 1000) throw refusals.value('The TargetSnapshotName must have between 1 and 1,000 characters.');
     if (snapshot.status !== 'available')
       throw refusals.snapshotState(`Snapshot ${snapshot.name} is in ${snapshot.status} state.`);
@@ -47,7 +49,7 @@ interface Export {
   readonly call: Call;
 }
 
-/** The snapshot is `exporting` until its last file is there. Changes nothing if the bucket is unfit. */
+/** The snapshot is `exporting` until its last file is written. Changes nothing if the bucket fails validation. */
 export const startExport = (core: Core, { snapshot, bucket, files, gapMs, call }: Export): void => {
   const { region } = call;
   for (const { key } of files) checkTarget(core, { bucket, key }, call);
@@ -66,9 +68,7 @@ export const startExport = (core: Core, { snapshot, bucket, files, gapMs, call }
   laterIn(core, { region, ms: core.delays.exportSnapshot }, () => write(files));
 };
 
-/**
- * The actions that a bucket's policy must allow, by the permission that ElastiCache's error names if they are missing.
- */
+/** The actions that the bucket policy must allow, keyed by the permission that ElastiCache reports as missing. */
 const needed: Readonly<Record<string, readonly string[]>> = {
   READ: ['s3:ListBucket', 's3:GetObject'],
   WRITE: ['s3:PutObject', 's3:ListMultipartUploadParts', 's3:ListBucketMultipartUploads'],

@@ -14,8 +14,8 @@ import { identifier, refusals, required } from './refusals.ts';
 import { tagsAndLogsOf } from './tags-and-logs.ts';
 
 /**
- * The cluster is `creating`, then `available` with the data of the files, or `create-failed`. It belongs to no Global
- * Datastore.
+ * The cluster goes from `creating` to either `available`, seeded from the files, or `create-failed`. It is not part of
+ * a Global Datastore.
  */
 export const createReplicationGroup =
   (state: AccountState) =>
@@ -37,7 +37,7 @@ export const createReplicationGroup =
     return { ReplicationGroup: shownCluster(state, cluster) };
   };
 
-/** Plays `Behaviour.deferredCreations`. */
+/** Simulates `Behaviour.deferredCreations`. */
 export const refuseForNow = ({ behaviour }: Core): void => {
   if (behaviour.deferredCreations <= 0) return;
   behaviour.deferredCreations -= 1;
@@ -47,7 +47,7 @@ export const refuseForNow = ({ behaviour }: Core): void => {
 interface Creation {
   readonly cluster: NewCluster;
   readonly contents: readonly Content[];
-  /** It ends in `create-failed`, whatever `Behaviour.creation` says. */
+  /** Forces `create-failed`, regardless of `Behaviour.creation`. */
   readonly fails?: boolean;
 }
 

@@ -7,14 +7,17 @@ import { endpointNames } from './names.ts';
 import { identifier, refusals, required } from './refusals.ts';
 import { liveSnapshots, shownSnapshot } from './snapshots.ts';
 
-/** The manual backups that are allowed in 24 hours (user guide "Backup constraints"), and how the errors begin. */
+/**
+ * The number of manual backups allowed per 24 hours (user guide, "Backup constraints"), and the prefix of the error
+ * codes.
+ */
 const ofNode = { backups: 20, fault: 'Snapshot' };
 const ofServerless = { backups: 24, fault: 'ServerlessCacheSnapshot' };
 const dayMs = 86_400_000;
 
 /**
- * The snapshot is `creating`, then `available`. It has the data of the moment when ElastiCache began. Meanwhile its
- * cluster is `snapshotting`.
+ * The snapshot goes from `creating` to `available`, and contains the data from when it started. The cluster is
+ * `snapshotting` in the meantime.
  */
 export const createSnapshot =
   (state: AccountState) =>
@@ -36,11 +39,12 @@ export const startManualSnapshot = (state: AccountState, order: Omit<Order, 'onE
   return snapshot;
 };
 
-/** Starts a manual or a final snapshot. Changes nothing if ElastiCache refuses it. */
+/** Starts a manual or final snapshot. Changes nothing if ElastiCache rejects it. */
 export const startSnapshot = (state: AccountState, { name, cluster, node, call, onEnd }: Order): Snapshot => {
   const { core, snapshots } = state;
   const { region } = call;
-  // AWS makes a grant for each backup (user guide "At-Rest Encryption"), and does not say with whose permissions.
+  // AWS creates a grant for each backup (user guide, "At-Rest Encryption"), but does not document whose permissions it
+  // uses.
   if (cluster.kmsKey !== undefined && !call.allows(cluster.kmsKey, 'kms:CreateGrant'))
     throw refusals.value(`Access to the KMS key ${cluster.kmsKey} is denied.`);
   const { backups, fault } = cluster.kind === 'serverless' ? ofServerless : ofNode;
@@ -74,7 +78,10 @@ const take = async ({ core }: AccountState, snapshot: Snapshot, onEnd: () => voi
   }
 };
 
-/** With cluster mode, a backup covers the whole cluster; without it, one node (user guide "Taking manual backups"). */
+/**
+ * A backup covers the whole cluster if cluster mode is enabled, and a single node otherwise (user guide, "Taking manual
+ * backups").
+ */
 const sourceOf = (
   state: AccountState,
   { CacheClusterId, ReplicationGroupId }: CreateSnapshotMessage,

@@ -20,7 +20,7 @@ export const deleteReplicationGroup =
     const id = required(input.ReplicationGroupId, 'ReplicationGroupId').toLowerCase();
     const cluster = findGroup(state, call.region, id);
     if (!cluster) throw refusals.clusterNotFound(id);
-    if (input.RetainPrimaryCluster) throw refusals.value('The sandbox keeps no node of a deleted cluster.');
+    if (input.RetainPrimaryCluster) throw refusals.value('The sandbox does not support RetainPrimaryCluster.');
     if (membershipOf(state, cluster)) throw refusals.clusterState(`${id} is part of a Global Datastore.`);
     startDeletion(state, { cluster, finalSnapshot: finalSnapshotOf(input), call, refuse: refusals.clusterState });
     return { ReplicationGroup: shownCluster(state, cluster) };
@@ -34,7 +34,8 @@ export const deleteCacheCluster =
       endpointNames(one).nodes.some((node) => node.id === id),
     );
     if (!cluster) throw refusals.nodeNotFound(id);
-    if (cluster.kind !== 'node') throw refusals.nodeState(`The sandbox deletes ${id} only with its replication group.`);
+    if (cluster.kind !== 'node')
+      throw refusals.nodeState(`The sandbox can only delete ${id} together with its replication group.`);
     startDeletion(state, { cluster, finalSnapshot: finalSnapshotOf(input), call, refuse: refusals.nodeState });
     return { CacheCluster: shownNodes(state, cluster, false)[0] };
   };
@@ -46,14 +47,14 @@ interface Deletion {
   readonly cluster: ClusterSpec;
   readonly finalSnapshot: string | undefined;
   readonly call: Call;
-  /** The error of this kind for a wrong status. */
+  /** Builds the invalid-state error for this kind of cluster. */
   readonly refuse: (message: string) => AwsError;
 }
 
 /**
- * The cluster is `deleting`, then gone. ElastiCache refuses while it is busy, but not if its creation failed. A final
- * snapshot is taken of the primary nodes first. The cluster goes even if that fails: the user guide ("Snapshot and
- * restore") advises a manual snapshot against that risk.
+ * The cluster is `deleting` until it is removed. ElastiCache rejects the request while the cluster is busy, but accepts
+ * it after a failed creation. Any final snapshot is taken from the primary nodes first. The cluster is deleted even if
+ * that snapshot fails, which is why the user guide ("Snapshot and restore") recommends a manual snapshot.
  */
 export const startDeletion = (state: AccountState, { cluster, finalSnapshot: name, call, refuse }: Deletion): void => {
   const { core, conditions } = state;

@@ -60,7 +60,8 @@ export const shownCluster = (state: AccountState, cluster: ClusterSpec): Replica
 type Status = Condition | 'available' | 'modifying';
 
 /**
- * AWS does not document whether a member is `modifying` while its group is. The sandbox takes the stricter case: it is.
+ * AWS does not document whether a member is `modifying` while its group is. The sandbox assumes that it is, which is
+ * the stricter case.
  */
 export const statusOf = (state: AccountState, cluster: ClusterSpec): Status => {
   const condition = state.conditions.get(cluster);
@@ -69,17 +70,17 @@ export const statusOf = (state: AccountState, cluster: ClusterSpec): Status => {
   return status === 'modifying' || status === 'creating' ? 'modifying' : 'available';
 };
 
-/** Without cluster mode, a snapshot is of one node. */
+/** With cluster mode disabled, a snapshot covers a single node. */
 const groupStatusOf = (state: AccountState, cluster: ClusterSpec): Status => {
   const status = statusOf(state, cluster);
   return status === 'snapshotting' && !cluster.clusterEnabled ? state.core.behaviour.groupDuringNodeSnapshot : status;
 };
 
-/** Whether the cluster exists. Only then does it have endpoints. */
+/** Whether the cluster was created successfully and therefore has endpoints. */
 export const clusterExists = (status: Status): boolean =>
   !['creating', 'create-failed', 'restore-failed'].includes(status);
 
-/** With cluster mode, a shard has no endpoints and its nodes have no roles (service model of NodeGroup). */
+/** With cluster mode enabled, shards have no endpoints and nodes have no roles (NodeGroup service model). */
 const nodeGroups = (cluster: ClusterSpec, names: EndpointNames, status: string): NodeGroup[] => {
   const shards = [...new Set(names.nodes.map(({ shard }) => shard))];
   const endpoint = (Address: string): { Address: string; Port: number } => ({ Address, Port: portOf(cluster) });

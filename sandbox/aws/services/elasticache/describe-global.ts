@@ -11,7 +11,7 @@ import { refusals } from './refusals.ts';
 
 const slotCount = 16_384;
 
-/** `0-8191`: the slots of one shard. The slots are spread evenly, as ElastiCache does it. */
+/** Returns a shard's slot range, such as `0-8191`. Slots are distributed evenly, as in ElastiCache. */
 export const slotsOf = (index: number, shards: number): string => {
   const start = (n: number): number => Math.round((n * slotCount) / shards);
   return `${start(index)}-${start(index + 1) - 1}`;
@@ -31,7 +31,10 @@ export const describeGlobalReplicationGroups =
     };
   };
 
-/** A state as the API shows it: with `Members` only on request, and without the members that `behaviour` hides. */
+/**
+ * Converts a state to its API representation. `Members` is only included on request, and omits the members that
+ * `behaviour` hides.
+ */
 export const shownGroup = (core: Core, group: Group, showMembers: boolean): GlobalReplicationGroup => {
   const { pattern } = group;
   const shards = pattern.clusterEnabled ? (pattern.shards ?? 1) : 1;
@@ -71,7 +74,10 @@ interface Asked {
   readonly Marker?: string | undefined;
 }
 
-/** One page of `items` and the marker of the next page. MaxRecords is 20 to 100, by default 100 (service model). */
+/**
+ * Returns one page of `items` and the marker for the next page. MaxRecords is 20 to 100, and defaults to 100 (service
+ * model).
+ */
 export const page = <T>(items: readonly T[], { MaxRecords = 100, Marker }: Asked): { items: T[]; Marker?: string } => {
   if (!Number.isInteger(MaxRecords) || MaxRecords < 20 || MaxRecords > 100)
     throw refusals.value(`Invalid value ${MaxRecords} for MaxRecords. Must be between 20 and 100`);

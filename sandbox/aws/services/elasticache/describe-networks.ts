@@ -6,7 +6,7 @@ import type {
 import { AwsError, type Call, type Operation } from '../../service.ts';
 import type { Core } from './model.ts';
 
-/** All clusters of a Region are in the same network. */
+/** All clusters in a Region share one network. */
 const subnetGroup = 'default';
 export const vpc = 'vpc-00000000000000001';
 
@@ -33,7 +33,7 @@ export const describeCacheSubnetGroups =
   };
 
 /**
- * EC2's DescribeSubnets, for one subnet. Each subnet of a Region has a zone of its own.
+ * EC2 DescribeSubnets, for a single subnet. Each subnet in a Region is in a different Availability Zone.
  * https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_DescribeSubnets.html
  */
 export const describeSubnets = ({ behaviour }: Pick<Core, 'behaviour'>): Operation => {

@@ -27,7 +27,7 @@ export const describeCacheClusters =
     return { ...(Marker && { Marker }), CacheClusters: items };
   };
 
-/** Lists only the parameters that we read, and those that a cluster has changed. */
+/** Lists only the parameters that the product reads, plus any that a cluster overrides. */
 export const describeCacheParameters =
   (state: AccountState) =>
   ({ CacheParameterGroupName: name }: DescribeCacheParametersCommandInput, call: Call): CacheParameterGroupDetails => {
@@ -39,7 +39,7 @@ export const describeCacheParameters =
     };
   };
 
-/** Each cluster has a group of its own, as the members of a Global Datastore do. */
+/** Each cluster has its own parameter group, as Global Datastore members do. */
 const parameterGroupOf = ({ id }: ClusterSpec): string => `${id}-parameters`;
 
 export const shownNodes = (state: AccountState, cluster: ClusterSpec, showEndpoints: boolean): CacheCluster[] => {

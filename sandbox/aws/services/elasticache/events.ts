@@ -4,7 +4,10 @@ import type { AccountState, Condition } from './account-state.ts';
 import type { ClusterSpec } from './model.ts';
 import { endpointNames } from './names.ts';
 
-/** The only event of the sandbox: a node or a serverless cache could not be created. The words are ours. A promotion leaves no event. */
+/**
+ * Records the only event that the sandbox emits: a node or a serverless cache could not be created. The wording is not
+ * AWS's. Promotions do not emit events.
+ */
 export const noteFailure = ({ core, events }: AccountState, cluster: ClusterSpec, condition: Condition): void => {
   const what = cluster.kind === 'serverless' ? 'cache' : 'node';
   events.unshift({
@@ -16,7 +19,7 @@ export const noteFailure = ({ core, events }: AccountState, cluster: ClusterSpec
   });
 };
 
-/** The newest first. Without a time, those of the last hour. */
+/** Returns the latest events first. Defaults to the last hour. */
 export const describeEvents =
   ({ core, events }: AccountState) =>
   (input: DescribeEventsMessage, call: Call): EventsMessage => {

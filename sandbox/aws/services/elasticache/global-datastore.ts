@@ -2,8 +2,8 @@ import type { ClusterRef, Core, Group, GroupStatus, Member } from './model.ts';
 import { Views } from './views.ts';
 
 /**
- * A promotion that was accepted and has not ended. `live` becomes false when another promotion wins or the target
- * leaves.
+ * An accepted promotion that is still in progress. `live` becomes false if another promotion wins or the target is
+ * disassociated.
  */
 export interface Promotion {
   readonly target: ClusterRef;
@@ -15,24 +15,24 @@ export interface Promotion {
 }
 
 export interface Change {
-  /** The Region that makes the change, and so is the first to know of it. */
+  /** The Region that makes the change and is therefore the first to report it. */
   readonly region: string;
   readonly effect: string;
   readonly set: Partial<Pick<Group, 'status' | 'members'>>;
   readonly detail?: Readonly<Record<string, unknown>>;
 }
 
-/** One Global Datastore: its true state, what each Region believes about it, and which member takes writes. */
+/** A Global Datastore: its actual state, each Region's view of it, and the member that accepts writes. */
 export class GlobalDatastore {
   readonly core: Core;
   readonly views: Views;
   group: Group;
-  /** The member that takes writes. During a promotion, the roles may still or already name another member. */
+  /** The member that accepts writes. During a promotion, the reported roles can lag behind this or run ahead of it. */
   writer: ClusterRef;
   promotion: Promotion | undefined;
-  /** While the group settles after a promotion: the version of the group that first showed the new roles. */
+  /** Set while the group settles after a promotion: the first group version that reported the new roles. */
   settlingFrom: number | undefined;
-  /** The Regions whose member is leaving: its separation was accepted and has not ended. */
+  /** The Regions whose member is being disassociated. */
   readonly leaving = new Set<string>();
   #queue: Promise<void> = Promise.resolve();
 
@@ -44,8 +44,8 @@ export class GlobalDatastore {
   }
 
   /**
-   * The only place where a Global Datastore changes: the true state, the history and the acting Region's view, in one
-   * step.
+   * Every change to a Global Datastore goes through this method. It updates the actual state, the history and the
+   * acting Region's view in one step.
    */
   change({ region, effect, set, detail }: Change): void {
     this.group = { ...this.group, ...set, version: this.group.version + 1 };
@@ -58,7 +58,7 @@ export class GlobalDatastore {
     this.core.history.append({ kind: 'effect', region, name: `elasticache:${effect}`, detail });
   }
 
-  /** A Region has at most one member. Members in two Regions may have the same id. */
+  /** A Region has at most one member. Members in different Regions can have the same id. */
   member(region: string): Member | undefined {
     return this.group.members.find((member) => member.region === region);
   }
@@ -67,20 +67,20 @@ export class GlobalDatastore {
     return this.group.members.find(({ role }) => role === 'PRIMARY');
   }
 
-  /** The group's status with these members: `modifying` while a promotion or a separation is under way. */
+  /** Returns the group's status for these members: `modifying` while a promotion or a separation is in progress. */
   statusWith(members: readonly Member[]): GroupStatus {
     const promoting = this.promotion !== undefined && !this.promotion.visible;
     if (promoting || this.settlingFrom !== undefined || this.leaving.size > 0) return 'modifying';
     return members.length > 1 ? 'available' : 'primary-only';
   }
 
-  /** Ends the status `modifying` if no change is under way any more. */
+  /** Clears the `modifying` status if no change is still in progress. */
   rest(region: string, effect: string): void {
     const status = this.statusWith(this.group.members);
     if (this.group.status === 'modifying' && status !== 'modifying') this.change({ region, effect, set: { status } });
   }
 
-  /** Runs work on the data plane, one piece after the other. A failure is recorded and changes nothing else. */
+  /** Runs data plane operations one at a time. A failure is recorded and has no other effect. */
   drive(cluster: ClusterRef, work: () => Promise<void>, done: () => void): void {
     this.#queue = this.#queue.then(work).then(done, (error: unknown) => {
       this.note(cluster.region, 'data-plane-failed', {

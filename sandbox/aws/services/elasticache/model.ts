@@ -11,10 +11,10 @@ export interface ElastiCacheOptions {
   readonly history: History;
   readonly network: Network;
   readonly account: string;
-  /** 0 ≤ x < 1; decides which of two simultaneous failovers wins. */
+  /** Returns a number in [0, 1). Determines which of two simultaneous failovers wins. */
   readonly random: () => number;
   readonly backing?: Backing;
-  /** Where snapshots are exported to, and come from. */
+  /** The buckets that snapshots are exported to and restored from. */
   readonly s3: Buckets;
   readonly delays?: Partial<Delays>;
   readonly behaviour?: Partial<Behaviour>;
@@ -22,7 +22,7 @@ export interface ElastiCacheOptions {
 
 type Buckets = Pick<S3, 'regionOf' | 'refused' | 'read' | 'write'>;
 
-/** What every part of the model uses. `delays` and `behaviour` may change at any time. */
+/** The dependencies shared by every part of the model. `delays` and `behaviour` can change at any time. */
 export interface Core {
   readonly clock: Clock;
   readonly history: History;
@@ -36,33 +36,33 @@ export interface Core {
 }
 
 /**
- * A replication group, a lone node or a serverless cache, as it was created. Its role is missing here, because the Global
- * Datastore assigns it.
+ * The creation settings of a replication group, a standalone node or a serverless cache. The role is not included,
+ * because the Global Datastore assigns it.
  */
 export interface ClusterSpec extends NamedCluster {
   readonly port?: number;
   readonly description?: string;
-  /** When a call has created a serverless cache, as Unix time in milliseconds. */
+  /** The creation time of a serverless cache that was created through the API, in Unix milliseconds. */
   readonly createdAt?: number;
   readonly engine?: string;
   readonly engineVersion?: string;
   readonly nodeType?: string;
   readonly authToken?: boolean;
-  /** With `tls`: it accepts clients without TLS too. */
+  /** With `tls`, whether the cluster also accepts unencrypted connections. */
   readonly isTlsOptional?: boolean;
-  /** The ARN of the customer's key that encrypts it at rest. */
+  /** The ARN of the customer managed key for encryption at rest. */
   readonly kmsKey?: string;
   readonly automaticFailover?: 'enabled' | 'disabled';
   readonly durability?: 'sync' | 'async';
   readonly userGroups?: readonly string[];
   readonly tags?: Readonly<Record<string, string>>;
   readonly logs?: readonly LogDeliveryConfiguration[];
-  /** The values in its parameter group that differ from the defaults. */
+  /** The parameter group values that differ from the defaults. */
   readonly parameters?: Readonly<Record<string, string>>;
   readonly serverless?: ServerlessSettings;
 }
 
-/** The settings of a serverless cache that the sandbox only shows. */
+/** Serverless cache settings that the sandbox returns but does not simulate. */
 export type ServerlessSettings = Pick<
   ServerlessCache,
   'CacheUsageLimits' | 'SubnetIds' | 'SecurityGroupIds' | 'SnapshotRetentionLimit' | 'DailySnapshotTime'
@@ -76,9 +76,9 @@ export interface Member extends ClusterRef {
 
 export type GroupStatus = 'creating' | 'available' | 'modifying' | 'primary-only' | 'deleting' | 'deleted';
 
-/** One state of a Global Datastore. States are immutable: a Region's view is a state that was true at some time. */
+/** An immutable state of a Global Datastore. A Region's view is the current state or an earlier one. */
 export interface Group {
-  /** Grows with every change, so that views can be compared. */
+  /** Incremented on every change, so that views can be compared. */
   readonly version: number;
   readonly id: string;
   readonly description: string;
@@ -88,48 +88,50 @@ export interface Group {
   readonly pattern: ClusterSpec;
 }
 
-/** One regional replication group. */
+/** Identifies a Regional replication group. */
 export interface ClusterRef {
   readonly region: string;
   readonly id: string;
 }
 
-/** A cluster as it was requested. */
+/** The requested settings of a new cluster. */
 export interface NewCluster extends ClusterSpec {
   readonly password?: string;
 }
 
 /**
- * The data plane behind the model: real servers, simulated ones, or nothing. The model decides when each action
- * happens. A backing only carries the action out, and rejects if it could not.
+ * The data plane behind the model: real servers, simulated servers, or none. The model decides when each action
+ * happens. The data plane only performs the action, and rejects if it fails.
  */
 export interface Backing {
-  /** Makes the cluster take writes and stop replicating. The cluster keeps all data that had reached it. */
+  /** Makes the cluster writable and stops replication. The cluster keeps all the data that it has received. */
   readonly promote: (cluster: ClusterRef) => Promise<void>;
-  /** Makes the cluster a read-only copy of `primary`. Data that only this cluster had is lost. */
+  /** Makes the cluster a read-only replica of `primary`. Data that exists only on this cluster is lost. */
   readonly demote: (cluster: ClusterRef, primary: ClusterRef) => Promise<void>;
-  /** The cluster left its Global Datastore: from now on it takes writes and replicates from no other cluster. */
+  /** Detaches the cluster from its Global Datastore, making it standalone and writable. */
   readonly separate: (cluster: ClusterRef) => Promise<void>;
-  /** The current data, with one content per shard. Without cluster mode, `node` names the node to read. */
+  /**
+   * Returns the current data, with one dump per shard. With cluster mode disabled, `node` specifies the node to read.
+   */
   readonly dump: (cluster: ClusterRef, node?: string) => Promise<readonly Content[]>;
-  /** Starts a cluster that holds this data. Rejects if the data cannot be loaded. */
+  /** Starts a cluster seeded with this data. Rejects if the data cannot be loaded. */
   readonly create: (cluster: NewCluster, contents: readonly Content[]) => Promise<void>;
-  /** Several files that together hold the keys of one. */
+  /** Splits one dump into several files. */
   readonly split?: (content: Content, parts: number) => readonly Content[];
-  /** No request names the port of a serverless cache. @default 6379, as in AWS */
+  /** The API has no port parameter for serverless caches. @default 6379, as in AWS */
   readonly portOfServerless?: (cache: ClusterRef) => number | undefined;
-  /** Ends a cluster that `create` started, with its data. */
+  /** Deletes a cluster that `create` started, including its data. */
   readonly remove?: (cluster: ClusterRef) => Promise<void>;
-  /** ElastiCache's failover between the nodes of one Region. Real servers do not have it. */
+  /** ElastiCache's automatic failover within a Region. Not supported with real servers. */
   readonly inRegion?: {
-    /** Whether the primary node of every shard answers a write. */
+    /** Whether the primary node of every shard responds to writes. */
     readonly answersWrite: (cluster: ClusterRef) => boolean;
-    /** A replica takes the place of each shard's primary node. */
+    /** Replaces each shard's primary node with a replica. */
     readonly failover: (cluster: ClusterRef) => void;
   };
 }
 
-/** For a world without data. */
+/** A no-op data plane, for simulations without data. */
 export const nullBacking: Backing = {
   promote: async () => {},
   demote: async () => {},

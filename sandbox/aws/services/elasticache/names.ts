@@ -1,23 +1,26 @@
 import type { Kind } from '../../../../functions/contract/backups.ts';
 
-/** What the sandbox must know about a cluster to generate AWS's names for it. */
+/** The cluster properties that determine its AWS-generated names. */
 export interface NamedCluster {
   readonly region: string;
   readonly id: string;
   /** Undefined for a replication group. */
   readonly kind?: Kind;
-  /** The account's part of every endpoint name, which AWS generates. */
+  /** The account-specific part of every endpoint name, which AWS generates. */
   readonly hash?: string;
   readonly tls?: boolean;
   readonly clusterEnabled?: boolean;
   readonly shards?: number;
-  /** Nodes of one shard, its primary included. */
+  /** The number of nodes per shard, including the primary. */
   readonly nodesPerShard?: number;
 }
 
 export type Layout = Pick<NamedCluster, 'kind' | 'clusterEnabled' | 'shards' | 'nodesPerShard'>;
 
-/** Both kinds are played by one node. Clients see a serverless cache as one shard in cluster mode. */
+/**
+ * Both kinds are simulated by a single node. To clients, a serverless cache looks like one shard with cluster mode
+ * enabled.
+ */
 export const layoutOfKind = (kind: Kind): Layout => ({
   kind,
   clusterEnabled: kind === 'serverless',
@@ -31,7 +34,7 @@ interface NodeName {
   readonly host: string;
 }
 
-/** The host names that ElastiCache gives a replication group (user guide "Finding connection endpoints"). */
+/** The host names that ElastiCache assigns to a replication group (user guide, "Finding connection endpoints"). */
 export interface EndpointNames {
   readonly primary?: string;
   readonly reader?: string;
@@ -52,12 +55,12 @@ const regionCode = (region: string): string => {
   return area + compass.map((word) => (word.length === 2 ? word : word.charAt(0))).join('');
 };
 
-/** Whether a host name of ElastiCache is one of this Region. */
+/** Whether an ElastiCache host name belongs to this Region. */
 export const isHostIn = (host: string, region: string): boolean => host.endsWith(`.${regionCode(region)}.${domain}`);
 
 /**
- * Every host name of a cluster. With cluster mode, only a configuration endpoint and the nodes have names. A lone node
- * and a serverless cache have one name for everything.
+ * Returns all host names of a cluster. With cluster mode enabled, only the configuration endpoint and the nodes have
+ * names. Standalone nodes and serverless caches use a single name for everything.
  */
 export const endpointNames = (cluster: NamedCluster): EndpointNames => {
   const { id, region, hash = 'sbx001', tls = false } = cluster;
@@ -105,7 +108,7 @@ const nodeNames = (cluster: NamedCluster): NodeName[] => {
 };
 
 /**
- * The prefix of a Global Datastore's id, by the Region that created it (user guide "Using Global datastores with the
+ * Returns the Global Datastore id prefix for the Region that created it (user guide, "Using Global datastores with the
  * CLI").
  */
 export const idPrefix = (region: string): string => prefixes[region] ?? 'sandb';

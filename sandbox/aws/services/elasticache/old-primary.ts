@@ -3,7 +3,7 @@ import type { GlobalDatastore, Promotion } from './global-datastore.ts';
 import { later } from './later.ts';
 import type { ClusterRef } from './model.ts';
 
-/** AWS documents neither the interval of its health checks, nor how many failures in a row count as an outage. */
+/** AWS does not document its health check interval or how many consecutive failures count as an outage. */
 const healthChecks = { everyMs: 10_000, failures: 3 };
 
 interface Move {
@@ -12,7 +12,8 @@ interface Move {
 }
 
 /**
- * Writes to the old primary until it is deposed. If the old primary does not answer, replicas of its Region take over.
+ * Sends health check writes to the old primary until it is replaced. If it does not respond, replicas in the same
+ * Region take over.
  */
 export const checkHealth = (datastore: GlobalDatastore, { promotion, from }: Move, failures = 0): void => {
   const { backing, behaviour } = datastore.core;
@@ -25,8 +26,8 @@ export const checkHealth = (datastore: GlobalDatastore, { promotion, from }: Mov
 };
 
 /**
- * Makes the old primary copy the target while the target still copies it. Until the target is promoted, no member takes
- * writes.
+ * Makes the old primary replicate from the target while the target is still replicating from it. No member accepts
+ * writes until the target is promoted.
  */
 export const stepDown = (datastore: GlobalDatastore, { promotion, from }: Move): void => {
   const { core, group } = datastore;
@@ -42,8 +43,8 @@ export const stepDown = (datastore: GlobalDatastore, { promotion, from }: Move):
 };
 
 /**
- * The member becomes a copy of the writer once the two reach each other. Until then a deposed primary does not know
- * that it was deposed, and keeps taking writes. The copying then discards those writes.
+ * Makes the member a replica of the writer once the two can reach each other. Until then, an old primary is unaware
+ * that it was replaced and keeps accepting writes. The resync discards those writes.
  */
 export const follow = (datastore: GlobalDatastore, member: ClusterRef): void => {
   const { core, writer } = datastore;

@@ -4,7 +4,10 @@ import { describeSubnets, vpc } from './describe-networks.ts';
 import type { Core } from './model.ts';
 import { refusals } from './refusals.ts';
 
-/** What a new cluster needs besides its subnets. All of it exists and fits, unless `Behaviour.flaws` names it. */
+/**
+ * The resources that a new cluster depends on, other than subnets. Each one exists and is usable unless
+ * `Behaviour.flaws` lists it.
+ */
 
 type Flawed = Pick<Core, 'behaviour'>;
 
@@ -36,7 +39,7 @@ export const describePrerequisites = ({ behaviour }: Flawed): Readonly<Record<st
   };
 };
 
-/** The reads of EC2 and KMS that the sandbox answers. */
+/** The EC2 and KMS read operations that the sandbox supports. */
 export const neighboursOf = ({ behaviour }: Flawed): readonly Service[] => [
   {
     id: 'ec2',
@@ -58,10 +61,10 @@ export const neighboursOf = ({ behaviour }: Flawed): readonly Service[] => [
   },
 ];
 
-/** AWS has another error for each of these. The sandbox uses one for all. */
+/** AWS returns a different error for each of these. The sandbox uses the same error for all of them. */
 export const refuseFlaws = ({ behaviour }: Flawed, input: CreateReplicationGroupMessage): void => {
   const { CacheSubnetGroupName, SecurityGroupIds = [], UserGroupIds = [], CacheParameterGroupName, KmsKeyId } = input;
   const named = [CacheSubnetGroupName, ...SecurityGroupIds, ...UserGroupIds, CacheParameterGroupName, KmsKeyId];
   const flawed = [...named, `${input.Engine} ${input.EngineVersion}`].find((name) => name && behaviour.flaws[name]);
-  if (flawed) throw refusals.value(`${flawed} does not exist, or cannot be used for this cluster.`);
+  if (flawed) throw refusals.value(`${flawed} does not exist or cannot be used for this cluster.`);
 };

@@ -6,9 +6,9 @@ import type { ClusterRef } from './model.ts';
 import { checkHealth, follow, stepDown } from './old-primary.ts';
 
 /**
- * Accepts a promotion. The group is `modifying` at once; the target is writable and visible as primary each after its
- * own delay. A second promotion before that is accepted too, and chance decides which one wins (user guide: not
- * guaranteed which).
+ * Accepts a promotion. The group becomes `modifying` immediately. The target becomes writable and is reported as
+ * primary after two separate delays. A second promotion in the meantime is also accepted, and the winner is chosen at
+ * random (the user guide does not guarantee which one wins).
  */
 export const startPromotion = (
   datastore: GlobalDatastore,
@@ -72,8 +72,8 @@ const run = (datastore: GlobalDatastore, target: ClusterRef): void => {
 };
 
 /**
- * A dark target cannot change. An unreachable old primary delays a promotion only if `failoverWhilePrimaryDark` is
- * `sticks`.
+ * An unreachable target cannot be promoted. An unreachable old primary only delays the promotion if
+ * `failoverWhilePrimaryDark` is `sticks`.
  */
 const mayProceed = ({ core }: GlobalDatastore, { target, from }: { target: ClusterRef; from: ClusterRef }): boolean =>
   !core.network.isDark(target.region) &&
@@ -124,7 +124,7 @@ const showRoles = (datastore: GlobalDatastore, promotion: Promotion): void => {
   finish(datastore, promotion);
 };
 
-/** The group settles in its time, even if the new primary's Region is lost meanwhile. */
+/** The group settles on schedule, even if the new primary's Region is lost in the meantime. */
 const settleLater = (
   datastore: GlobalDatastore,
   { target, isStuck }: { target: ClusterRef; isStuck: boolean },

@@ -1,8 +1,6 @@
 import { AwsError } from '../../service.ts';
 
-/**
- * ElastiCache's errors. Codes and statuses are those of its service model; the texts are as users have reported them.
- */
+/** ElastiCache errors. Codes and statuses come from the service model, and messages from user reports. */
 export const refusals = {
   groupNotFound: (id: string) =>
     new AwsError('GlobalReplicationGroupNotFoundFault', `GlobalReplicationGroup ${id} not found.`, { status: 404 }),

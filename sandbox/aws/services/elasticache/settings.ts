@@ -1,40 +1,40 @@
 import { assumedDelays } from '../../../../cli/trial/assumed-delays.ts';
 
-/** How long the simulated AWS takes, in milliseconds. A change at run time applies to requests accepted after it. */
+/** Simulated AWS delays, in milliseconds. A change at run time applies to requests that are accepted afterwards. */
 export interface Delays {
-  /** Failover accepted → the new primary takes writes. */
+  /** From accepting a failover until the new primary accepts writes. */
   promotionWritable: number;
-  /** Failover accepted → the Members' roles are swapped. */
+  /** From accepting a failover until the roles in `Members` are swapped. */
   promotionVisible: number;
-  /** The roles are swapped → the status is `available` again. Until then another promotion is refused. */
+  /** From the role swap until the status is `available` again. Further promotions are rejected in the meantime. */
   promotionSettled: number;
-  /** New primary writable and reachable from the old one → the old one is demoted and copies the new one. */
+  /** From the new primary being writable and reachable until the old primary is demoted and replicates from it. */
   resync: number;
-  /** Disassociation accepted → the member is gone and takes writes on its own. */
+  /** From accepting a disassociation until the member is standalone and writable. */
   disassociate: number;
-  /** The member is gone → the Global Datastore is no longer `modifying`. */
+  /** From the member's removal until the Global Datastore is no longer `modifying`. */
   disassociateSettled: number;
-  /** CreateGlobalReplicationGroup accepted → `primary-only`. */
+  /** From accepting CreateGlobalReplicationGroup until the group is `primary-only`. */
   create: number;
-  /** DeleteGlobalReplicationGroup accepted → not found. */
+  /** From accepting DeleteGlobalReplicationGroup until the group is gone. */
   delete: number;
-  /** CreateSnapshot accepted → the snapshot is `available`. */
+  /** From accepting CreateSnapshot until the snapshot is `available`. */
   snapshot: number;
-  /** An export to a bucket accepted → the files are there, or the first of a serverless cache. */
+  /** From accepting an export until the files are in the bucket (only the first file, for a serverless cache). */
   exportSnapshot: number;
-  /** One file of a serverless cache is there → the next one is. */
+  /** The time between two exported files of a serverless cache. */
   nextExportedFile: number;
-  /** CreateReplicationGroup accepted → `available`, not counting the time to load the data. */
+  /** From accepting CreateReplicationGroup until the cluster is `available`, excluding the time to load the data. */
   createCluster: number;
-  /** DeleteReplicationGroup accepted → not found. */
+  /** From accepting DeleteReplicationGroup until the cluster is gone. */
   deleteCluster: number;
-  /** A member Region knows of a change → another member Region that it reaches knows of the change too. */
+  /** The time for a change to propagate from one member Region to another that it can reach. */
   viewConvergence: number;
 }
 
 /**
- * The defaults. AWS documents none of them. `assumedDelays` names its sources. Create, of a datastore or a cluster: five
- * minutes (AWS workshop). The others are guesses, and reports say so.
+ * The default delays, none of which AWS documents. See `assumedDelays` for its sources. Creating a datastore or a
+ * cluster takes five minutes (AWS workshop). The rest are estimates, and reports label them as such.
  */
 export const usualDelays: Readonly<Delays> = {
   ...assumedDelays,
@@ -69,75 +69,88 @@ export const noDelays: Readonly<Delays> = {
 };
 
 /**
- * What an operation does while the Region of the current primary cannot be reached. AWS's own texts contradict each
+ * How an operation behaves while the current primary's Region is unreachable. AWS's own documents contradict each
  * other.
  */
 type WhilePrimaryDark = 'succeeds' | 'sticks' | 'refused';
 
 /**
- * Behaviour that AWS does not document or is known to get wrong. May be changed at run time: an operation that waits
- * checks it again at each network change.
+ * Behaviour that AWS does not document or is known to get wrong. It can be changed at run time: a waiting operation
+ * re-checks it on every network change.
  */
 export interface Behaviour {
-  /** `sticks`: accepted, then `modifying` until the Region returns. */
+  /** `sticks`: the call is accepted, and the group stays `modifying` until the Region recovers. */
   failoverWhilePrimaryDark: WhilePrimaryDark;
   disassociateWhilePrimaryDark: WhilePrimaryDark;
-  /** The service model says refused. Whether a member can leave a stuck promotion this way is unknown. */
+  /**
+   * According to the service model, this is rejected. It is unknown whether a member can escape a stuck promotion this
+   * way.
+   */
   disassociateWhileModifying: 'refused' | 'allowed';
-  /** The answer to a FailoverGlobalReplicationGroup that names the current PRIMARY. */
+  /** The response to a FailoverGlobalReplicationGroup call that targets the current PRIMARY. */
   failoverToPrimary: 'invalid' | 'noop';
   /**
-   * `stays-modifying`: promoted, but the status stays `modifying`. `does-nothing`: accepted, then `available` again
-   * without a promotion. `taken-back`: the target takes writes, and when the roles would show, the old primary stays.
+   * `stays-modifying`: the target is promoted, but the status stays `modifying`. `does-nothing`: the call is accepted,
+   * but the group returns to `available` without a promotion. `taken-back`: the target accepts writes, but the
+   * promotion is reverted at the point where the new roles would be reported.
    */
   promotion: 'completes' | 'stays-modifying' | 'does-nothing' | 'taken-back';
   /**
-   * What happens first while both Regions are healthy: the target is detached and takes writes, or the old primary
-   * steps down.
+   * Which step comes first when both Regions are healthy: detaching the target and making it writable, or demoting the
+   * old primary.
    */
   promotionOrder: 'target-first' | 'primary-first';
-  /** `write`: a primary that is being replaced must answer writes, or a replica of its Region takes its place. */
+  /** `write`: a primary that is being replaced must respond to writes, or a replica in its Region takes over. */
   healthChecks: 'read' | 'write';
   /**
-   * How the creation of a cluster ends. With `completes`, a file that the engine cannot load still ends in
+   * The outcome of creating a cluster. Even with `completes`, a file that the engine cannot load results in
    * `restore-failed`.
    */
   creation: 'completes' | 'create-failed' | 'restore-failed';
-  /** How many of the next calls that create a cluster get "Please try again", as `InvalidCredentialsException`. */
+  /** The number of upcoming create calls that fail with "Please try again" (`InvalidCredentialsException`). */
   deferredCreations: number;
-  /** The answer of DescribeSnapshots to an unknown name. The service model has the error, public tests the empty list. */
+  /**
+   * The DescribeSnapshots response for an unknown name. The service model specifies an error, but public tests show an
+   * empty list.
+   */
   unknownSnapshot: 'not-found' | 'empty';
-  /** The same for DescribeServerlessCacheSnapshots. A public test expects the error. */
+  /** The DescribeServerlessCacheSnapshots response for an unknown name. A public test expects an error. */
   unknownServerlessSnapshot: 'not-found' | 'empty';
-  /** The case of the statuses of serverless caches and their snapshots. The service model has upper, public tests lower. */
+  /**
+   * The letter case of serverless cache and snapshot statuses. The service model uses upper case, but public tests show
+   * lower case.
+   */
   serverlessStates: 'lower' | 'upper';
   /**
-   * The files that the export of a serverless snapshot `s` writes. `folder`: `s/s-0001.rdb`, as in the one public run.
-   * `flat`: `s-0001.rdb`. `bare`: `s.rdb`. `several`: three files in the folder, one after the other. `unexpected`:
+   * The files that exporting a serverless snapshot `s` writes. `folder`: `s/s-0001.rdb`, as in the only public example.
+   * `flat`: `s-0001.rdb`. `bare`: `s.rdb`. `several`: three files in the folder, written one at a time. `unexpected`:
    * `s/parts/0001.gz`.
    */
   serverlessExport: 'folder' | 'flat' | 'bare' | 'several' | 'unexpected';
-  /** Whether that snapshot is `exporting` meanwhile. Otherwise it looks `available`, but cannot be deleted. */
+  /**
+   * Whether a serverless snapshot reports `exporting` during an export. Otherwise it reports `available`, but cannot be
+   * deleted.
+   */
   showsExporting: boolean;
   /**
-   * What CreateServerlessCache does with files in S3. No public record shows it. With `empty` and `first-file`, the cache
-   * becomes `available` without all its data.
+   * How CreateServerlessCache handles files in S3. There is no public example. With `empty` and `first-file`, the cache
+   * becomes `available` with data missing.
    */
   serverlessFromS3: 'loads' | 'refused' | 'create-failed' | 'empty' | 'first-file';
-  /** The status of a replication group while one of its nodes makes a snapshot. */
+  /** The status of a replication group while one of its nodes is taking a snapshot. */
   groupDuringNodeSnapshot: 'snapshotting' | 'available';
   /** Node types for which AWS has no capacity. */
   soldOut: readonly string[];
   /**
-   * Every subnet group, subnet, security group, user group, parameter group and KMS key that a request names exists and
-   * fits, except for these, by name. `unfit`: it has one zone, is in another VPC, is `modifying`, is for another engine,
-   * or is disabled. An engine version is named like `valkey 8.0`, or `valkey 8` for a serverless cache.
-   * The key of a tag and the destination of logs can be named too.
+   * Every subnet group, subnet, security group, user group, parameter group and KMS key in a request exists and is
+   * usable, unless its name is listed here. `unfit` means that it covers only one zone, is in another VPC, is
+   * `modifying`, is for another engine, or is disabled. List an engine version as `valkey 8.0`, or as `valkey 8` for a
+   * serverless cache. Tag keys and log destinations can also be listed.
    */
   flaws: Readonly<Record<string, 'absent' | 'unfit'>>;
   /** The names of the users in every user group. */
   users: readonly string[];
-  /** Shown instead of the true status in every Region, to test a status that no client knows. */
+  /** Overrides the reported status in every Region, to test a status that clients do not recognise. */
   shownStatus: string | undefined;
   /** Replication groups that Describe omits from `Members`. */
   forgottenMembers: readonly string[];

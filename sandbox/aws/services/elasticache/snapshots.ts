@@ -13,7 +13,10 @@ import { page, slotsOf } from './describe-global.ts';
 import { endpointNames, regionalArn } from './names.ts';
 import { refusals, required } from './refusals.ts';
 
-/** Omits deleted snapshots, which still count for the quota. Those of serverless caches have calls and names of their own. */
+/**
+ * Omits deleted snapshots, which still count towards the quota. Serverless snapshots have separate operations and a
+ * separate namespace.
+ */
 export const liveSnapshots = ({ snapshots }: AccountState, region: string, kind?: Kind): readonly Snapshot[] =>
   snapshots
     .filter((one) => one.region === region && one.status !== 'deleted')
@@ -25,7 +28,7 @@ export const findSnapshot = (state: AccountState, region: string, name: string):
   throw refusals.snapshotNotFound(name);
 };
 
-/** Every backup in the sandbox is a manual one. */
+/** All backups in the sandbox are manual backups. */
 export const describeSnapshots =
   (state: AccountState) =>
   (input: DescribeSnapshotsMessage, call: Call): DescribeSnapshotsListMessage => {

@@ -32,14 +32,14 @@ const tagged = (
   if (type !== 'replicationgroup' && type !== 'cluster')
     throw new AwsError(
       'InvalidARN',
-      'The sandbox has tags only on replication groups, lone nodes and serverless caches.',
+      'The sandbox only supports tags on replication groups, standalone nodes and serverless caches.',
     );
   const cluster = findOfKind(state, type === 'cluster' ? 'node' : undefined, { region, id });
   if (!cluster) throw type === 'cluster' ? refusals.nodeNotFound(id) : refusals.clusterNotFound(id);
   return { cluster, refuse: refusals.clusterState };
 };
 
-/** The tags and the log delivery that a request asks for. `Behaviour.flaws` may name a tag's key, or a destination. */
+/** Parses the tags and log delivery settings of a request. `Behaviour.flaws` can list a tag key or a destination. */
 export const tagsAndLogsOf = (
   { behaviour }: Pick<Core, 'behaviour'>,
   {

@@ -14,7 +14,10 @@ import { idPrefix } from './names.ts';
 import { follow } from './old-primary.ts';
 import { refusals, required } from './refusals.ts';
 
-/** The group is `creating`, then `primary-only`: the sandbox's CreateReplicationGroup cannot add a secondary. */
+/**
+ * The group goes from `creating` to `primary-only`, because the sandbox's CreateReplicationGroup cannot add a
+ * secondary.
+ */
 export const createGlobalReplicationGroup =
   (state: AccountState) =>
   (input: CreateGlobalReplicationGroupCommandInput, call: Call): CreateGlobalReplicationGroupResult => {
@@ -54,7 +57,10 @@ export const createGlobalReplicationGroup =
     return { GlobalReplicationGroup: shownGroup(core, group, true) };
   };
 
-/** Possible only once every secondary has left. The primary replication group itself stays (service model). */
+/**
+ * Only possible after every secondary has been disassociated. The primary replication group is retained (service
+ * model).
+ */
 export const deleteGlobalReplicationGroup =
   (state: AccountState) =>
   (input: DeleteGlobalReplicationGroupCommandInput, call: Call): CreateGlobalReplicationGroupResult => {
@@ -75,9 +81,9 @@ export const deleteGlobalReplicationGroup =
   };
 
 /**
- * Accepts a disassociation. The group is `modifying` at once, and the member is `disassociating` on the next turn (the
- * answer still shows it `associated`). In the end the member is gone: it takes writes on its own and can never come
- * back.
+ * Accepts a disassociation. The group becomes `modifying` immediately, and the member becomes `disassociating` on the
+ * next tick (the response still shows it as `associated`). The member is then removed: it becomes standalone and
+ * writable, and can never rejoin.
  */
 export const startSeparation = (
   datastore: GlobalDatastore,
@@ -134,7 +140,7 @@ const separate = (datastore: GlobalDatastore, member: Member): void =>
     },
   );
 
-/** The group stays `modifying` for as long as the member counts as leaving. */
+/** The group stays `modifying` for as long as the member is in `leaving`. */
 const settle = (datastore: GlobalDatastore, { region }: Member): void => {
   const { core, leaving } = datastore;
   if (core.delays.disassociateSettled === 0) leaving.delete(region);
@@ -146,8 +152,8 @@ const settle = (datastore: GlobalDatastore, { region }: Member): void => {
 };
 
 /**
- * The member that left may already have taken over the writes, in a promotion that never ended. The primary then takes
- * writes again.
+ * The removed member may already have taken over writes, in a promotion that never completed. In that case, the primary
+ * becomes writable again.
  */
 const handBack = (datastore: GlobalDatastore, left: Member): void => {
   const { core, primary } = datastore;

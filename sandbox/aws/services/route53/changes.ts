@@ -19,8 +19,8 @@ import type { Zone } from './zone.ts';
 export type Sets = ReadonlyMap<string, RecordSet>;
 
 /**
- * A zone's record sets after a batch. Throws a refusal that lists the problems if the batch is invalid. Does not change
- * `sets`, so a refused batch leaves the zone as it was.
+ * Returns a zone's record sets after a batch. If the batch is invalid, throws an error that lists the problems. Does
+ * not modify `sets`, so a rejected batch leaves the zone unchanged.
  * https://docs.aws.amazon.com/Route53/latest/APIReference/API_ChangeResourceRecordSets.html
  */
 export const applyBatch = (zone: string, sets: Sets, changes: readonly WellFormedChange[]): Sets => {
@@ -74,18 +74,18 @@ const invalidSetsOfChanges = (changes: readonly WellFormedChange[]): string[] =>
 const unique = (messages: readonly string[]): string[] => [...new Set(messages)];
 
 /**
- * Delays of the real service, which tests set to 0. They are read for each batch, so a scenario may change them as it
- * runs.
+ * The delays of the real service, which tests set to 0. They are read for each batch, so a scenario can change them
+ * while it runs.
  */
 export interface Route53Delays {
-  /** How long a zone refuses further batches after it accepted one, in milliseconds. */
+  /** How long a zone rejects further batches after accepting one, in milliseconds. */
   readonly apply: number;
   /**
-   * From the answer to INSYNC, in milliseconds; with `Infinity` a change stays PENDING. Real: "generally within 60
-   * seconds".
+   * Time from the response until INSYNC, in milliseconds. With `Infinity`, a change stays PENDING. In AWS: "generally
+   * within 60 seconds".
    */
   readonly insync: number;
-  /** From a change of a health check's endpoint until the DNS servers answer by it, in milliseconds. */
+  /** Time from a change at a health check's endpoint until DNS responses reflect it, in milliseconds. */
   readonly healthCheck?: number;
 }
 

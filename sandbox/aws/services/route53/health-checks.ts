@@ -4,7 +4,7 @@ import type { AnonymousReads } from '../s3/anonymous.ts';
 import type { Route53Delays } from './changes.ts';
 import type { RecordSet } from './record-set.ts';
 
-/** A health check by HTTPS. The sandbox's checkers reach only S3. */
+/** An HTTPS health check. The simulated health checkers can only reach S3. */
 export interface HealthCheckSpec {
   readonly id: string;
   readonly host: string;
@@ -16,22 +16,22 @@ export interface HealthCheckDependencies {
   readonly clock: Clock;
   readonly history: History;
   readonly delays: Route53Delays;
-  /** @default nothing answers */
+  /** @default no endpoint responds */
   readonly web?: Pick<AnonymousReads, 'get' | 'onChange'>;
 }
 
 interface Check extends HealthCheckSpec {
-  /** Whether the endpoint passes now, and whether it does as far as the DNS servers know. */
+  /** Whether the endpoint currently passes, and the last result that reached the DNS servers. */
   passes: boolean;
   isKnownToPass: boolean;
 }
 
-/** An address of AWS's range `ROUTE53_HEALTHCHECKS`. */
+/** An address in the AWS `ROUTE53_HEALTHCHECKS` range. */
 const checker = '15.177.2.10';
 
 /**
- * Health checks, which belong to the data plane: no outage of the control plane affects them. Each change of an
- * endpoint reaches the DNS servers after the same delay.
+ * Health checks are part of the data plane, so a control plane outage does not affect them. Every endpoint change
+ * reaches the DNS servers after the same delay.
  * https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/dns-failover-determining-health-of-endpoints.html
  */
 export class HealthChecks {
@@ -45,7 +45,10 @@ export class HealthChecks {
     });
   }
 
-  /** Creates a check, unless it exists. The endpoint of a new check counts as passing, so an inverted one is unhealthy. */
+  /**
+   * Creates a health check if it does not exist. A new check's endpoint counts as passing, so an inverted check starts
+   * out unhealthy.
+   */
   ensure(spec: HealthCheckSpec): void {
     if (this.#checks.has(spec.id)) return;
     const check = { ...spec, passes: true, isKnownToPass: true };
@@ -54,7 +57,7 @@ export class HealthChecks {
   }
 
   /**
-   * The sets that answer. Of a failover pair that is the primary, unless only the secondary is healthy.
+   * Returns the active record sets. In a failover pair, the primary is active unless only the secondary is healthy.
    * https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/health-checks-how-route-53-chooses-records.html
    */
   answering(sets: readonly RecordSet[]): readonly RecordSet[] {

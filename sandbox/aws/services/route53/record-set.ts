@@ -3,8 +3,8 @@ import { AwsError } from '../../service.ts';
 import type { WellFormedChange } from './request.ts';
 
 /**
- * Domain names as Route 53 keeps them: lower case, with the trailing dot, everything but `a-z 0-9 - _` as a three-digit
- * octal escape. https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/DomainNameFormat.html
+ * Normalises a domain name as Route 53 does: lower case, with a trailing dot, and with everything except `a-z 0-9 - _`
+ * as a three-digit octal escape. https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/DomainNameFormat.html
  */
 export const normaliseName = (name: string): string => {
   if (plain.test(name)) return name.endsWith('.') ? name : `${name}.`;
@@ -14,7 +14,9 @@ export const normaliseName = (name: string): string => {
 
 const plain = /^(?:[a-z0-9_-]+\.)*[a-z0-9_-]+\.?$/;
 
-/** The labels of a name, unescaped; `\056` stays a dot within its label. The trailing dot adds no label. */
+/**
+ * Splits a name into unescaped labels. `\056` remains a dot inside its label. The trailing dot does not add a label.
+ */
 const splitLabels = (name: string): string[] => {
   const labels: string[] = [];
   let label = '';
@@ -27,10 +29,10 @@ const splitLabels = (name: string): string[] => {
   return label === '' ? labels : [...labels, label];
 };
 
-/** Whether a normalised name is the zone's own or lies below it. */
+/** Whether a normalised name is the zone apex or a subdomain of it. */
 export const isInZone = (name: string, zone: string): boolean => name === zone || name.endsWith(`.${zone}`);
 
-/** Why a name is malformed, in Route 53's words. */
+/** Returns Route 53's error message if a name is malformed. */
 export const nameProblem = (name: string): string | undefined => {
   const labels = splitLabels(name);
   const fatal = (code: string, text: string) => `FATAL problem: ${code} (${text}) encountered with '${name}'`;
@@ -40,13 +42,15 @@ export const nameProblem = (name: string): string | undefined => {
   return undefined;
 };
 
-/** Below zero when `a` is listed before `b`: by name with the labels reversed, then by type, then by set identifier. */
+/**
+ * Negative if `a` is listed before `b`. Sorts by name with the labels reversed, then by type, then by set identifier.
+ */
 export const compareSets = (a: Position, b: Position): number =>
   compareNames(a.Name ?? '', b.Name ?? '') ||
   ascii(a.Type ?? '', b.Type ?? '') ||
   ascii(a.SetIdentifier ?? '', b.SetIdentifier ?? '');
 
-/** Names compare as `com.example.www.`: the trailing dot counts. */
+/** Names are compared in the form `com.example.www.`, including the trailing dot. */
 const compareNames = (a: string, b: string): number => ascii(reversed(a), reversed(b));
 
 export interface Position {
@@ -65,7 +69,7 @@ const escapeLabel = (label: string): string =>
 /** A record set as a zone stores it: the name is normalised, and name and type are present. */
 export type RecordSet = ResourceRecordSet & { Name: string; Type: NonNullable<ResourceRecordSet['Type']> };
 
-/** What identifies a set: name, type and set identifier. */
+/** Builds a record set's unique key from its name, type and set identifier. */
 export const keyOf = ({ Name, Type, SetIdentifier }: RecordSet): string => JSON.stringify([Name, Type, SetIdentifier]);
 
 export const normalised = (set: ResourceRecordSet): RecordSet => ({
@@ -77,11 +81,11 @@ export const normalised = (set: ResourceRecordSet): RecordSet => ({
 export const valuesOf = (set: ResourceRecordSet): string[] =>
   (set.ResourceRecords ?? []).map(({ Value }) => Value ?? '');
 
-/** How messages name a set. */
+/** Formats a record set as it appears in error messages. */
 export const labelOf = ({ Name, Type, SetIdentifier }: RecordSet): string =>
   `[name='${Name}', type='${Type}'${SetIdentifier === undefined ? '' : `, set-identifier='${SetIdentifier}'`}]`;
 
-/** Whether a DELETE names exactly what a set holds. The order of values does not matter. */
+/** Whether two record sets are identical, as a DELETE requires. The order of values does not matter. */
 export const isSameSet = (a: RecordSet, b: RecordSet): boolean => canonical(a) === canonical(b);
 
 const canonical = (set: RecordSet): string => {
@@ -94,8 +98,8 @@ const canonical = (set: RecordSet): string => {
 };
 
 /**
- * The rules that a zone would break after a batch. Only the final state counts, so the order of the changes does not
- * matter.
+ * Lists the rules that a zone would violate after a batch. Only the final state counts, so the order of the changes
+ * does not matter.
  */
 export const conflictsIn = (
   zone: string,
@@ -123,13 +127,15 @@ const cnameConflicts = (zone: string, { Name, Type }: RecordSet, here: readonly 
 };
 
 /**
- * The error for a refused batch. The service returns a list of messages; clients show them in brackets,
- * comma-separated.
+ * The error for a rejected batch. The service returns a list of messages, which clients show comma-separated in
+ * brackets.
  */
 export const invalidBatch = (messages: readonly string[]): AwsError =>
   new AwsError('InvalidChangeBatch', `[${messages.join(', ')}]`, { members: { messages } });
 
-/** The same error in AWS's other form: see `restXmlCodec`. The sandbox sends this form if a record is protected. */
+/**
+ * The same error in AWS's alternative format (see `restXmlCodec`). The sandbox uses this format for protected records.
+ */
 export const protectedSets = (messages: readonly string[]): AwsError =>
   new AwsError('InvalidChangeBatch', `[${messages.join(', ')}]`, { members: { messages, isBare: true } });
 

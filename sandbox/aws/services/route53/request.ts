@@ -2,13 +2,13 @@ import { isIPv4 } from 'node:net';
 import type { Change } from '@aws-sdk/client-route-53';
 import { invalidInput, normalised, type RecordSet, valuesOf } from './record-set.ts';
 
-/** A change whose form is valid. Whether the zone permits the change is checked later, for the whole batch. */
+/** A syntactically valid change. Whether the zone permits it is checked later, for the whole batch. */
 export interface WellFormedChange {
   readonly action: 'CREATE' | 'DELETE' | 'UPSERT';
   readonly set: RecordSet;
 }
 
-/** Refuses malformed requests before the zone is read. */
+/** Rejects malformed requests before the zone is read. */
 export const wellFormed = (changes: readonly Change[]): WellFormedChange[] => {
   if (changes.length === 0)
     throw invalidInput(
@@ -30,7 +30,9 @@ export const wellFormed = (changes: readonly Change[]): WellFormedChange[] => {
   });
 };
 
-/** What is wrong with a set's values, in Route 53's words. Covers the types that the sandbox's DNS answers. */
+/**
+ * Returns Route 53's error messages for invalid values. Covers the record types that the sandbox's DNS server supports.
+ */
 export const valueProblems = (set: RecordSet): string[] => {
   const { Type, Name } = set;
   const values = valuesOf(set);
@@ -48,7 +50,10 @@ export const valueProblems = (set: RecordSet): string[] => {
   });
 };
 
-/** The character strings of a TXT value: `"a" "b"` are two. Undefined when it is not a list of quoted strings. */
+/**
+ * Splits a TXT value into its character strings: `"a" "b"` contains two. Undefined if the value is not a list of quoted
+ * strings.
+ */
 export const characterStrings = (value: string): string[] | undefined => {
   if (!/^\s*"(?:[^"\\]|\\.)*"(?:\s+"(?:[^"\\]|\\.)*")*\s*$/s.test(value)) return undefined;
   return [...value.matchAll(/"((?:[^"\\]|\\.)*)"/gs)].map(([, inner = '']) =>

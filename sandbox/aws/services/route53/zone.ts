@@ -25,11 +25,11 @@ export interface ZoneProperties {
   /** `Z0SESSIONS0EXAMPLE`, without the prefix `/hostedzone/`. */
   readonly id: string;
   readonly name: string;
-  /** AWS answers a private zone only within VPCs. The sandbox's DNS server answers both kinds. */
+  /** AWS only resolves private zones inside VPCs. The sandbox's DNS server resolves both kinds. */
   readonly private: boolean;
 }
 
-/** A zone as the DNS servers answer it: only what has propagated, which may be less than what the API lists. */
+/** A zone as the DNS servers serve it. It only includes propagated changes, so it can lag behind the API. */
 export interface PublishedZone {
   readonly name: string;
   readonly private: boolean;
@@ -43,17 +43,17 @@ const NAME_SERVERS = [
   'ns-1536.awsdns-00.co.uk.',
 ];
 
-/** One hosted zone: what the API shows, and what has reached the DNS servers. */
+/** A hosted zone: the state that the API reports, and the state that has reached the DNS servers. */
 export class Zone {
   readonly id: string;
   readonly name: string;
   readonly private: boolean;
-  /** True while a batch is being applied. Another batch is refused meanwhile. */
+  /** True while a batch is being applied. Other batches are rejected in the meantime. */
   busy = false;
   #sets: Sets;
   #published: { readonly sets: Sets; readonly serial: number };
   #serial = 0;
-  /** Protections by record name and type. A protected record set may not be created, changed or deleted. */
+  /** Protections by record name and type. A protected record set cannot be created, changed or deleted. */
   readonly #protections = new Map<string, ResourceRecordSetProtection>();
 
   constructor(properties: ZoneProperties) {
@@ -78,8 +78,8 @@ export class Zone {
   }
 
   /**
-   * Changes what the API shows, all or nothing. The returned function publishes the new state to the DNS servers. An
-   * older state never replaces a newer one there.
+   * Atomically changes the state that the API reports. The returned function publishes the new state to the DNS
+   * servers, where an older state never replaces a newer one.
    */
   change(changes: readonly WellFormedChange[]): () => void {
     const refused = changes.filter(({ set }) =>
@@ -167,7 +167,7 @@ export const listSets = (zone: Zone, request: ListResourceRecordSetsRequest): Li
   };
 };
 
-/** One page of the zones, in the order of their creation. */
+/** Lists one page of zones, in creation order. */
 export const listZones = (zones: readonly Zone[], request: ListHostedZonesRequest): ListHostedZonesResponse => {
   const max = pageSize(request.MaxItems, ZONES_MAX);
   const from = request.Marker ? zones.findIndex(({ id }) => id === request.Marker) : 0;
@@ -182,7 +182,7 @@ export const listZones = (zones: readonly Zone[], request: ListHostedZonesReques
   };
 };
 
-/** A size above the maximum counts as the maximum. */
+/** A size above the maximum is capped. */
 const pageSize = (asked: number | undefined, max: number): number => {
   const size = Number(asked ?? max);
   if (!Number.isInteger(size) || size < 1) throw invalidInput(`The input is not valid: MaxItems is ${asked}.`);

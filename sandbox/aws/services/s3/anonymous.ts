@@ -1,20 +1,20 @@
 import type { Buckets, S3Options } from './buckets.ts';
 import { allowsAnonymous } from './policy.ts';
 
-/** An HTTPS GET without a signature, from an IPv4 address. */
+/** An unsigned HTTPS GET from an IPv4 address. */
 interface AnonymousRequest {
   readonly host: string;
   readonly path: string;
   readonly address: string;
 }
 
-/** S3 as Route 53's health checkers use it. */
+/** Anonymous access to S3, as used by Route 53 health checkers. */
 export interface AnonymousReads {
-  /** The status of the answer. Undefined if none comes. */
+  /** Returns the response status, or undefined if there is no response. */
   readonly get: (request: AnonymousRequest) => number | undefined;
-  /** Calls back whenever an answer may have changed. */
+  /** Calls back whenever a response may have changed. */
   readonly onChange: (listener: () => void) => void;
-  /** Makes S3 in a Region answer such requests with 503, until the returned function is called. */
+  /** Makes S3 in a Region respond to anonymous requests with 503 until the returned function is called. */
   readonly fail: (region: string) => () => void;
 }
 
@@ -34,7 +34,7 @@ export const anonymousReads = (buckets: Buckets, { network, history }: S3Options
       if ([...failing].some((fault) => fault.region === region)) return 503;
       const key = path.slice(1);
       const asked = { action: 's3:GetObject', resource: `arn:aws:s3:::${name}/${key}` };
-      // A caller who may not list the bucket does not learn that an object is missing.
+      // A caller without permission to list the bucket cannot tell that an object is missing.
       return buckets.latest(bucket, key)?.content && allowsAnonymous(bucket.policy, address, asked) ? 200 : 403;
     },
     onChange: (listener) => {

@@ -12,20 +12,20 @@ export interface S3Options {
   readonly history: History;
   readonly network: Network;
   readonly account: string;
-  /** Decides whether the role of a replication rule may copy. */
+  /** Determines whether a replication rule's role is allowed to copy an object. */
   readonly authorize: Authorize;
   readonly delays?: Partial<S3Delays>;
 }
 
 export interface S3Delays {
-  /** An object was written → its copy is in the other Region. */
+  /** Time from writing an object until its replica is in the other Region. */
   replication: number;
 }
 
 /** "Most objects replicate within 15 minutes", and usually in seconds (user guide "Replicating objects"). */
 const usualS3Delays: Readonly<S3Delays> = { replication: 15_000 };
 
-/** One version of one key. A version without content is a delete marker. */
+/** An object version. A version without content is a delete marker. */
 export interface Version {
   readonly id: string;
   readonly at: number;
@@ -43,7 +43,7 @@ export interface BucketSpec {
 export interface Bucket extends BucketSpec {
   readonly createdAt: number;
   readonly policy: BucketPolicy;
-  /** By key. The newest version is the last. */
+  /** Versions by key, oldest first. */
   readonly objects: Map<string, Version[]>;
 }
 
@@ -68,19 +68,19 @@ export class Buckets {
     return this.#buckets.get(name);
   }
 
-  /** Creates the bucket, or changes its settings and keeps its objects. */
+  /** Creates the bucket, or updates its settings and keeps its objects. */
   set(name: string, settings: Partial<Bucket> & Pick<Bucket, 'region'>): void {
     const made = { versioned: false, replication: [], createdAt: this.#options.clock.now(), policy: [] };
     const before = this.#buckets.get(name) ?? { ...made, objects: new Map() };
     const bucket = { ...before, ...settings, name };
     for (const rule of bucket.replication)
       if (!bucket.versioned || !this.find(rule.bucket)?.versioned)
-        throw new Error(`S3 replicates between versioned buckets that exist, not from ${name} to ${rule.bucket}`);
+        throw new Error(`S3 cannot replicate from ${name} to ${rule.bucket}: both buckets must exist and be versioned`);
     this.#buckets.set(name, bucket);
     this.changed();
   }
 
-  /** Calls back after every change of what a reader gets. */
+  /** Calls back after every change that is visible to readers. */
   onChange(listener: () => void): void {
     this.#listeners.push(listener);
   }
@@ -93,7 +93,7 @@ export class Buckets {
     return bucket.objects.get(key)?.at(-1);
   }
 
-  /** Adds a version of a key. If the bucket keeps no versions, the new one replaces the old one. */
+  /** Adds an object version. In an unversioned bucket, it replaces the previous version. */
   write(bucket: Bucket, key: string, written: Pick<Version, 'content' | 'contentType'>): Version {
     this.#versions += 1;
     const id = bucket.versioned ? String(this.#versions).padStart(32, '0') : 'null';
@@ -105,7 +105,7 @@ export class Buckets {
     return version;
   }
 
-  /** Makes every version of the keys with this prefix older. */
+  /** Backdates every version of the keys with this prefix. */
   backdate({ objects }: Bucket, prefix: string, ms: number): void {
     const older = (version: Version): Version => ({ ...version, at: version.at - ms });
     for (const [key, versions] of objects) if (key.startsWith(prefix)) objects.set(key, versions.map(older));
@@ -119,8 +119,8 @@ export class Buckets {
   }
 
   /**
-   * Copies a version after the replication delay, once the two Regions reach each other. A copy is not replicated
-   * further.
+   * Replicates a version after the replication delay, once the two Regions can reach each other. Replicas are not
+   * replicated again.
    */
   #replicate(copy: Copy): void {
     const { bucket, key, version, rule } = copy;

@@ -1,13 +1,13 @@
 import { createHash } from 'node:crypto';
 import { createReadStream, readFileSync, statSync } from 'node:fs';
 
-/** The content of an object. Content never changes, so all copies of an object share one value, however large it is. */
+/** The content of an object. It is immutable, so all copies of an object share one value regardless of size. */
 export interface Content {
   readonly size: number;
-  /** The MD5 digest, which S3 uses for an object that was put in one piece. */
+  /** The MD5 digest, which S3 uses as the ETag for single-part uploads. */
   readonly etag: string;
   readonly bytes: () => Uint8Array;
-  /** The file on this machine that holds the content, if there is one. */
+  /** The local file that contains the content, if there is one. */
   readonly file?: string;
 }
 
@@ -19,7 +19,7 @@ export const contentOf = (bytes: Uint8Array): Content => ({
   bytes: () => bytes,
 });
 
-/** The content of a file. Nobody may change the file afterwards. */
+/** Creates content that is backed by a file. The file must not be modified afterwards. */
 export const contentOfFile = async (file: string): Promise<Content> => {
   const digest = createHash('md5');
   for await (const chunk of createReadStream(file, { highWaterMark: 1024 * 1024 })) digest.update(chunk);

@@ -9,9 +9,7 @@ import type { Call } from '../../service.ts';
 import type { Buckets } from './buckets.ts';
 import { bucketOf, refusals } from './objects.ts';
 
-/**
- * Lists keys in the order of their bytes. The token is the last key returned. Folders are keys cut at the delimiter.
- */
+/** Lists keys in byte order. The token is the last key returned. Folders are keys truncated at the delimiter. */
 export const listObjects =
   (buckets: Buckets) =>
   (input: ListObjectsV2Request, call: Call): Partial<ListObjectsV2CommandOutput> => {
@@ -53,7 +51,7 @@ export const listObjects =
     };
   };
 
-/** Answers in every Region. A bucket in us-east-1 has no location constraint. */
+/** Works from any Region. A bucket in us-east-1 has no location constraint. */
 export const getBucketLocation =
   (buckets: Buckets) =>
   ({ Bucket }: GetBucketLocationRequest): Partial<GetBucketLocationCommandOutput> => {

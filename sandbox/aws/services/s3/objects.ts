@@ -13,7 +13,7 @@ import { type Content, contentOf } from './content.ts';
 export const refusals = {
   noBucket: () => new AwsError('NoSuchBucket', 'The specified bucket does not exist', { status: 404 }),
   noKey: () => new AwsError('NoSuchKey', 'The specified key does not exist.', { status: 404 }),
-  /** The answer to HEAD has no body, so the SDK names the error after its status. */
+  /** A HEAD response has no body, so the SDK names the error after its status. */
   notFound: () => new AwsError('NotFound', 'Not Found', { status: 404 }),
   denied: () => new AwsError('AccessDenied', 'Access Denied', { status: 403 }),
   exists: () =>
@@ -29,7 +29,7 @@ export const refusals = {
   range: () => new AwsError('InvalidRange', 'The requested range is not satisfiable', { status: 416 }),
 };
 
-/** The bucket. Refuses a request that was sent to another Region than the bucket's. */
+/** Returns the bucket. Rejects a request that was sent to a Region other than the bucket's. */
 export const bucketOf = (buckets: Buckets, name: string | undefined, { region }: Pick<Call, 'region'>): Bucket => {
   const bucket = buckets.find(name ?? '');
   if (!bucket) throw refusals.noBucket();
@@ -37,7 +37,7 @@ export const bucketOf = (buckets: Buckets, name: string | undefined, { region }:
   return bucket;
 };
 
-/** The request as the front hands it over, with the body read completely. */
+/** The request as the front end passes it on, with the body fully read. */
 type Put = Omit<PutObjectRequest, 'Body'> & { readonly Body?: Uint8Array };
 
 export const putObject =
@@ -77,7 +77,7 @@ export const getObject = (buckets: Buckets) => (input: GetObjectRequest, call: C
   return { ...head, Body, ContentLength: Body.byteLength, ContentRange: `bytes ${start}-${end}/${content.size}` };
 };
 
-/** Without a version id, a versioned bucket loses nothing: a delete marker hides the object. */
+/** Without a version id, nothing is removed from a versioned bucket: a delete marker hides the object. */
 export const deleteObject =
   (buckets: Buckets) =>
   ({ Bucket, Key = '', VersionId }: DeleteObjectRequest, call: Call): Partial<DeleteObjectCommandOutput> => {
@@ -95,7 +95,7 @@ export const deleteObject =
 const versionId = ({ versioned }: Bucket, VersionId: string) => (versioned ? { VersionId } : {});
 
 /**
- * A caller who may not list the bucket gets AccessDenied for a missing object, and so does not learn that it is
+ * A caller without permission to list the bucket gets AccessDenied for a missing object, and so cannot tell that it is
  * missing.
  */
 const found = (

@@ -4,16 +4,19 @@ import { matchesAction, matchesResource, type Statement, statementsOf } from '..
 
 interface Granted extends Statement {
   readonly services: readonly string[];
-  /** The statement allows anybody, also without a signature. */
+  /** Whether the statement allows any principal, including unsigned requests. */
   readonly isAnonymous: boolean;
 }
 
-/** What a bucket allows AWS's services and anonymous callers, besides what the account's own roles may do. */
+/**
+ * The access that a bucket grants to AWS services and anonymous callers, in addition to the permissions of the
+ * account's roles.
+ */
 export type BucketPolicy = readonly Granted[];
 
 /**
- * Reads a bucket policy. The sandbox honours what the policy allows AWS's services, and anybody at named addresses. It
- * ignores a `Deny` of requests without TLS, which never applies here. Any other statement throws.
+ * Parses a bucket policy. The sandbox honours statements that allow AWS services, or anyone from specific IP addresses.
+ * It ignores a `Deny` for requests without TLS, which never applies in the sandbox. Any other statement throws.
  */
 export const bucketPolicyOf = (document: unknown): BucketPolicy => {
   const raw = [Object(document).Statement].flat().map((statement): Record<string, unknown> => Object(statement));
@@ -26,12 +29,12 @@ export const bucketPolicyOf = (document: unknown): BucketPolicy => {
     if (statement.effect === 'Allow' && (services.length > 0 || isAnonymous))
       return [{ ...statement, services, isAnonymous }];
     const what = `${statement.effect} for ${JSON.stringify(Principal)}`;
-    throw new Error(`PolicyDocument: the sandbox does not honour statement ${statement.sid ?? index + 1}, ${what}`);
+    throw new Error(`PolicyDocument: the sandbox does not support statement ${statement.sid ?? index + 1}, ${what}`);
   });
 };
 
 /**
- * Block Public Access refuses a policy for anybody, unless its ranges are no broader than /8.
+ * Block Public Access rejects a policy that allows anyone, unless its IP ranges are no broader than /8.
  * https://docs.aws.amazon.com/AmazonS3/latest/userguide/access-control-block-public-access.html
  */
 const isForFewAddresses = ({ conditions }: Statement): boolean =>
@@ -46,8 +49,8 @@ const needsTls = ({ conditions }: Statement): boolean =>
   conditions.every(({ operator, key, values }) => `${operator} ${key} ${values}` === 'Bool aws:SecureTransport false');
 
 /**
- * Condition keys of a request that AWS itself makes. AWS does not document that such a request names the account that
- * it is for.
+ * The condition keys of a request from an AWS service. AWS does not document that such a request includes the source
+ * account.
  */
 const conditions = { 'aws:SecureTransport': 'true', 'aws:PrincipalIsAWSService': 'true' };
 
@@ -64,7 +67,7 @@ export const allowsService = (policy: BucketPolicy, service: string, asked: Aske
       conditionsHold(statement.conditions, conditions) === true,
   );
 
-/** Whether a request without a signature is allowed from this IPv4 address. */
+/** Whether an unsigned request is allowed from this IPv4 address. */
 export const allowsAnonymous = (policy: BucketPolicy, address: string, asked: Asked): boolean =>
   policy.some(
     (statement) =>

@@ -1,16 +1,16 @@
 import type { Authorize } from '../../../iam.ts';
 import type { Bucket, Version } from './buckets.ts';
 
-/** Which objects are copied to another bucket. */
+/** Specifies the objects to replicate to another bucket. */
 export interface ReplicationRule {
   readonly prefix: string;
   readonly bucket: string;
   readonly deleteMarkers: boolean;
-  /** The role that copies. A copy that the role's policies do not allow is never made. */
+  /** The replication role. An object is not replicated unless the role's policies allow it. */
   readonly role: string;
 }
 
-/** One version of an object on its way to another bucket. */
+/** An object version that is being replicated to another bucket. */
 export interface Copy {
   readonly bucket: Bucket;
   readonly key: string;

@@ -22,7 +22,7 @@ const attributesOf = ({ arn, policy, subscriptions }: Topic, account: string): R
   TopicArn: arn,
   Owner: account,
   Policy: JSON.stringify(policy ?? defaultPolicy(arn, account)),
-  // Subscriptions are confirmed at once in the sandbox.
+  // The sandbox confirms subscriptions immediately.
   SubscriptionsConfirmed: String(subscriptions.length),
   SubscriptionsPending: '0',
 });
@@ -34,7 +34,7 @@ interface Parts {
   readonly accept: (topic: Topic, content: Content) => string;
 }
 
-/** The operations of SNS that the sandbox answers. */
+/** The SNS operations that the sandbox supports. */
 export const createOperations = ({ account, topics, accept }: Parts): Service['operations'] => {
   const topicOf = (arn: string | undefined, { region }: Call, member = 'TopicArn'): Topic => {
     if (!arn) throw invalid(`${member} Reason: no value for required parameter`);
@@ -48,7 +48,7 @@ export const createOperations = ({ account, topics, accept }: Parts): Service['o
 
   return {
     Publish: (input: PublishCommandInput, call) => {
-      if (input.PhoneNumber) throw invalid('PhoneNumber Reason: the sandbox publishes to topics only');
+      if (input.PhoneNumber) throw invalid('PhoneNumber Reason: the sandbox only publishes to topics');
       const content = checkPublish(input);
       const topic = topicOf(input.TopicArn ?? input.TargetArn, call, 'TopicArn or TargetArn');
       return { MessageId: accept(topic, content) };
@@ -88,7 +88,7 @@ interface TopicParts {
   readonly uuid: () => string;
 }
 
-/** The topics of all Regions. Every change is an effect in the history. */
+/** The topics in all Regions. Every change is recorded in the history as an effect. */
 export const createTopics = ({ history, account, uuid }: TopicParts): Topics => {
   const topics = new Map<string, Topic>();
   const existing = (arn: string): Topic => {

@@ -27,11 +27,11 @@ export const checkPublish = (input: PublishCommandInput): Content => {
   if (!input.Message) throw invalid('Empty message');
   if (Buffer.byteLength(input.Message) > MAX_BYTES) throw invalid('Message too long');
   checkSubject(input.Subject);
-  if (input.MessageStructure) throw invalid('MessageStructure Reason: the sandbox takes plain messages only');
+  if (input.MessageStructure) throw invalid('MessageStructure Reason: the sandbox only accepts plain messages');
   return { message: input.Message, ...(input.Subject !== undefined && { subject: input.Subject }) };
 };
 
-/** A subscription. It counts as confirmed. */
+/** A subscription, which is always treated as confirmed. */
 interface Subscription {
   readonly arn: string;
   readonly protocol: string;
@@ -42,12 +42,15 @@ export interface Topic {
   readonly arn: string;
   readonly name: string;
   readonly region: string;
-  /** Absent: the default policy, which lets the owner's account publish, and services on its behalf. */
+  /**
+   * If absent, the default policy applies. It allows the owning account to publish, as well as services acting on its
+   * behalf.
+   */
   readonly policy?: unknown;
   readonly subscriptions: readonly Subscription[];
 }
 
-/** The policy that SNS gives a topic that was created without one. */
+/** The policy that SNS applies to a topic that was created without one. */
 export const defaultPolicy = (topicArn: string, account: string) => ({
   Version: '2008-10-17',
   Id: '__default_policy_ID',
@@ -110,8 +113,8 @@ const requestOf = ({ sourceArn, sourceAccount, servicePrincipal }: PublicationRi
 });
 
 /**
- * Whether a service may publish for this source. An explicit deny wins, then any allow; otherwise the answer is no. A
- * condition that cannot be evaluated makes a Deny apply, but not an Allow.
+ * Whether a service is allowed to publish for this source. An explicit deny takes precedence over any allow, and the
+ * default is to deny. If a condition cannot be evaluated, a Deny applies but an Allow does not.
  */
 export const allowsPublication = (policy: unknown, right: PublicationRight): boolean => {
   const request = requestOf(right);

@@ -10,8 +10,8 @@ const TIERS_PAGE =
   'https://docs.aws.amazon.com/systems-manager/latest/userguide/parameter-store-advanced-parameters.html';
 
 /**
- * The parameter with the version that a PutParameter request adds. Throws if the request is refused. Has no side
- * effects.
+ * Returns the parameter with the version that a PutParameter request adds. Throws if the request is rejected. Has no
+ * side effects.
  */
 export const putVersion = (
   existing: StoredParameter | undefined,
@@ -70,31 +70,28 @@ const RULE =
 const PATH_RULE =
   'The parameter doesn\'t meet the parameter name requirements. The parameter name must begin with a forward slash "/". It can\'t be prefixed with "aws" or "ssm" (case-insensitive). It must use only letters, numbers, or the following symbols: . (period), - (hyphen), _ (underscore). Special characters are not allowed. All sub-paths, if specified, must use the forward slash symbol "/". Valid example: /get/parameters2-/by1./path0_.';
 
-/** Refuses a name that PutParameter would refuse, in Parameter Store's own words. */
+/** Rejects a name that PutParameter would reject, with the same message as Parameter Store. */
 const refuseBadName = (name: string): void => {
   const bare = name.replace(/^\//, '');
   if (/^(aws|ssm)/i.test(bare) || !PARTS.test(name)) throw validation(RULE);
   if (bare.includes('/') && !name.startsWith('/')) throw validation('Parameter name must be a fully qualified name.');
 };
 
-/** Refuses a path that GetParametersByPath would refuse. */
+/** Rejects a path that GetParametersByPath would reject. */
 export const refuseBadPath = (path: string): void => {
   if (path === '/') return;
   if (!path.startsWith('/') || !PARTS.test(path.replace(/\/$/, ''))) throw validation(PATH_RULE);
 };
 
-/** Whether a parameter lies under a path: directly, or at any depth when `recursive`. */
+/** Whether a parameter is directly under a path, or at any depth if `recursive` is set. */
 export const isUnder = (name: string, { path, recursive }: { path: string; recursive: boolean }): boolean => {
   const prefix = path.endsWith('/') ? path : `${path}/`;
-  // A name without a leading slash lies at the root.
+  // A name without a leading slash is at the root.
   const full = name.startsWith('/') ? name : `/${name}`;
   return full.startsWith(prefix) && (recursive || !full.slice(prefix.length).includes('/'));
 };
 
-/**
- * Parses the ways in which readers name a parameter: `name`, `name:3`, `name:label`, or any of these after an ARN's
- * prefix.
- */
+/** Parses a parameter reference: `name`, `name:3`, `name:label`, or any of these as an ARN. */
 export const parseReference = (reference: string): { names: readonly string[]; selector?: string } => {
   const arn = /^arn:aws:ssm:[^:]*:[^:]*:parameter(\/.+)$/.exec(reference);
   const [name = '', selector] = (arn?.[1] ?? reference).trim().split(':');
@@ -103,7 +100,7 @@ export const parseReference = (reference: string): { names: readonly string[]; s
   return selector === undefined ? { names } : { names, selector };
 };
 
-/** Errors in Parameter Store's own words: recorded answers of the service, and the messages of its API model. */
+/** The error messages come from recorded Parameter Store responses and from its API model. */
 const validation = (message: string): AwsError => new AwsError('ValidationException', message);
 
 export const constraint = (member: string, value: unknown, rule: string): AwsError =>

@@ -7,7 +7,7 @@ import type { Events } from '../events.ts';
 import { notFound, parseReference, putVersion, versionNotFound } from './put.ts';
 import { currentVersion, type StoredParameter, type Version } from './versions.ts';
 
-/** `arn:aws:ssm:<region>:<account>:parameter/<name>`, with one slash between the two whatever the name begins with. */
+/** `arn:aws:ssm:<region>:<account>:parameter/<name>`, with a single slash whether or not the name starts with one. */
 const parameterArn = (name: string, place: { region: string; account: string }): string =>
   `arn:aws:ssm:${place.region}:${place.account}:parameter${name.startsWith('/') ? '' : '/'}${name}`;
 
@@ -57,14 +57,14 @@ const metadataOf = ({ name }: StoredParameter, version: Version) => ({
   DataType: version.dataType,
 });
 
-/** A substitute for KMS ciphertext: it looks the same, differs per value, and cannot be decrypted. */
+/** Stands in for KMS ciphertext: it looks similar, differs for each value and cannot be decrypted. */
 const sealed = (value: string): string => `AQICAH${createHash('sha256').update(value).digest('base64')}`;
 
 export interface SsmDependencies {
   readonly clock: Clock;
   readonly history: History;
   readonly account: string;
-  /** Gets an event for each write and each deletion. */
+  /** Receives an event for each write and each deletion. */
   readonly emit?: Events['emit'];
 }
 
@@ -83,7 +83,7 @@ export class ParameterStore {
     this.#emit = emit;
   }
 
-  /** Stores one more version, or refuses and changes nothing. */
+  /** Stores a new version, or throws without changing anything. */
   put(
     request: PutParameterRequest,
     call: Pick<Call, 'region' | 'principal'> & Partial<Pick<Call, 'requestId'>>,
@@ -92,7 +92,7 @@ export class ParameterStore {
     const name = (request.Name ?? '').trim();
     const by = principal.kind === 'role' ? principal.roleArn : `arn:aws:iam::${this.#account}:root`;
     const arn = parameterArn(name, { region, account: this.#account });
-    const parameters = this.#of(region);
+    const parameters = this.#inRegion(region);
     const known = parameters.get(name);
     const stored = putVersion(known, request, { name, arn, now: this.#clock.now(), by });
     parameters.set(name, stored);
@@ -102,7 +102,7 @@ export class ParameterStore {
     const made = { parameter: name, version: version.number, type: version.type, value, ...(before && { before }) };
     const detail = { ...made, ...causeOf(call) };
     this.#history.append({ kind: 'effect', region, name: 'ssm:PutParameter', detail });
-    this.#announce(stored, { region, operation: known ? 'Update' : 'Create' });
+    this.#emitChange(stored, { region, operation: known ? 'Update' : 'Create' });
     return version;
   }
 
@@ -112,7 +112,7 @@ export class ParameterStore {
    */
   find(reference: string, { region, decrypt }: { region: string; decrypt: boolean }): Parameter | undefined {
     const { names, selector } = parseReference(reference);
-    const stored = names.map((name) => this.#of(region).get(name)).find((each) => each !== undefined);
+    const stored = names.map((name) => this.#inRegion(region).get(name)).find((each) => each !== undefined);
     if (!stored) return undefined;
     if (selector === undefined) return toParameter(stored, currentVersion(stored), { decrypt });
     const version = stored.versions.find(({ number }) => String(number) === selector);
@@ -122,21 +122,21 @@ export class ParameterStore {
 
   remove(name: string, call: Pick<Call, 'region'> & Partial<Pick<Call, 'principal' | 'requestId'>>): void {
     const { region } = call;
-    const stored = this.#of(region).get(name);
+    const stored = this.#inRegion(region).get(name);
     if (!stored) throw notFound();
-    this.#of(region).delete(name);
+    this.#inRegion(region).delete(name);
     const detail = { parameter: name, ...causeOf(call) };
     this.#history.append({ kind: 'effect', region, name: 'ssm:DeleteParameter', detail });
-    this.#announce(stored, { region, operation: 'Delete' });
+    this.#emitChange(stored, { region, operation: 'Delete' });
   }
 
   /** One Region's parameters, sorted by name. */
   list(region: string): StoredParameter[] {
-    return [...this.#of(region).values()].sort((a, b) => (a.name < b.name ? -1 : 1));
+    return [...this.#inRegion(region).values()].sort((a, b) => (a.name < b.name ? -1 : 1));
   }
 
-  /** The event has no value, and comes also if the value stays the same. */
-  #announce(stored: StoredParameter, { region, operation }: { region: string; operation: string }): void {
+  /** The event does not include the value, and is emitted even if the value is unchanged. */
+  #emitChange(stored: StoredParameter, { region, operation }: { region: string; operation: string }): void {
     this.#emit?.(region, {
       version: '0',
       'detail-type': 'Parameter Store Change',
@@ -149,7 +149,7 @@ export class ParameterStore {
     });
   }
 
-  #of(region: string): Map<string, StoredParameter> {
+  #inRegion(region: string): Map<string, StoredParameter> {
     const parameters = this.#regions.get(region) ?? new Map<string, StoredParameter>();
     this.#regions.set(region, parameters);
     return parameters;

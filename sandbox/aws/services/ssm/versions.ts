@@ -13,7 +13,7 @@ export interface Version {
   readonly keyId?: string | undefined;
 }
 
-/** A parameter with its versions, oldest first; the last one is the current one. */
+/** A parameter with its versions, oldest first. The last version is the current one. */
 export interface StoredParameter {
   readonly name: string;
   readonly arn: string;
@@ -21,7 +21,7 @@ export interface StoredParameter {
 }
 
 /**
- * How many versions are kept:
+ * The number of versions that are retained:
  * https://docs.aws.amazon.com/systems-manager/latest/userguide/sysman-paramstore-versions.html
  */
 export const VERSIONS_KEPT = 100;

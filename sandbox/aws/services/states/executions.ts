@@ -9,13 +9,13 @@ export interface Started {
   readonly machine: Machine;
   readonly input: string;
   readonly startedAt: number;
-  /** A redrive replaces this, and continues the same history. */
+  /** A redrive replaces this but continues the same history. */
   run: Execution;
   outcome?: Outcome | undefined;
   stoppedAt?: number | undefined;
   redrives: number;
   redrivenAt?: number;
-  /** The client tokens of the last redrives, with the times of their first use. */
+  /** The client tokens of recent redrives, with the time each was first used. */
   readonly redriveTokens: { readonly token: string; readonly at: number }[];
 }
 
@@ -23,12 +23,12 @@ export interface Started {
  * "Name": 1 to 80 characters, without spaces, brackets, wildcards, `"#%\^|~`$&,;:/` and control characters
  * (StartExecution).
  */
-// biome-ignore lint/suspicious/noControlCharactersInRegex: the rule itself names them.
+// biome-ignore lint/suspicious/noControlCharactersInRegex: the naming rule forbids them.
 const namePattern = /^[^\s<>{}[\]?*"#%\\^|~`$&,;:/\u0000-\u001f\u007f-\u009f]{1,80}$/u;
 
 const metricOf = { SUCCEEDED: 'Succeeded', FAILED: 'Failed', ABORTED: 'Aborted', TIMED_OUT: 'TimedOut' } as const;
 
-/** Every execution that was ever started, by ARN. A name is never free again while the sandbox runs. */
+/** All executions ever started, by ARN. A name cannot be reused while the sandbox is running. */
 export class Executions {
   readonly #executions = new Map<string, Started>();
   readonly #ports: StatesDependencies;
@@ -37,7 +37,7 @@ export class Executions {
     this.#ports = ports;
   }
 
-  /** Starts an execution, or returns the running one of the same name and input. */
+  /** Starts an execution, or returns the running execution with the same name and input. */
   start(machine: Machine, request: { name: string; input: string }, tokens: TaskTokens): Started {
     const { name, input } = request;
     check(request);
@@ -56,9 +56,8 @@ export class Executions {
   }
 
   /**
-   * Continues an execution that failed, was stopped or timed out within the last 14 days, from the state that did not
-   * succeed (RedriveExecution). A client token that was used within 15 minutes, among the last 10, has no effect the
-   * second time.
+   * Resumes an execution that failed, was stopped or timed out within the last 14 days, from the unsuccessful state
+   * (RedriveExecution). Reusing one of the last 10 client tokens within 15 minutes has no effect.
    */
   redrive(execution: Started, token: string | undefined): number {
     const now = this.#ports.clock.now();
@@ -87,7 +86,7 @@ export class Executions {
     return execution;
   }
 
-  /** Newest first. */
+  /** Latest first. */
   of(machine: Machine): readonly Started[] {
     return [...this.#executions.values()].filter((execution) => execution.machine.arn === machine.arn).reverse();
   }
@@ -148,10 +147,7 @@ export class Executions {
     });
   }
 
-  /**
-   * Resolves once the Region is not dark. Executions in a dark Region pause, and continue where they were when it
-   * returns.
-   */
+  /** Resolves once the Region is reachable. Executions in an unreachable Region pause, and resume when it recovers. */
   #alive(region: string): Promise<void> {
     const { network } = this.#ports;
     if (!network.isDark(region)) return Promise.resolve();
@@ -176,7 +172,7 @@ const mostEvents = 24_999;
 /** "The maximum open time of one year" (RedriveExecution). */
 const longestOpenMs = 365 * 86_400_000;
 
-/** Why an execution cannot be redriven, in the words of DescribeExecution's `redriveStatusReason`. */
+/** Returns the reason why an execution cannot be redriven, worded like DescribeExecution's `redriveStatusReason`. */
 export const notRedrivable = (execution: Started, now: number): string | undefined => {
   const { outcome, stoppedAt, startedAt, run } = execution;
   if (!outcome) return 'Execution is RUNNING and cannot be redriven';

@@ -47,17 +47,17 @@ export interface StatesDependencies {
   readonly account: string;
   /** In [0, 1). Used for task tokens, default names and jitter. */
   readonly random: () => number;
-  /** Invokes a function as a state machine's role. */
+  /** Invokes a function with a state machine's role. */
   readonly invoke: WorkflowPorts['invoke'];
-  /** Publishes to SNS as a state machine's role. */
+  /** Publishes to SNS with a state machine's role. */
   readonly notify?: WorkflowPorts['notify'];
-  /** Receives the metrics of `AWS/States`. */
+  /** Receives the `AWS/States` metrics. */
   readonly publish?: (region: string, metrics: { Namespace: string; MetricData: readonly MetricDatum[] }) => void;
-  /** Receives the events of `aws.states`, without the data of executions. */
+  /** Receives the `aws.states` events, without execution data. */
   readonly emit?: Events['emit'];
 }
 
-/** What CloudFormation knows of an `AWS::StepFunctions::StateMachine`. */
+/** The CloudFormation properties of an `AWS::StepFunctions::StateMachine`. */
 export interface MachineSpec {
   readonly region: string;
   readonly name: string;
@@ -75,8 +75,8 @@ interface Place {
 }
 
 /**
- * Invokes a function. Records in the history which execution the invocation belongs to, and each decision that the
- * function returned: after the execution's end, the decision is stored nowhere else.
+ * Wraps `invoke` to record which execution each invocation belongs to, and each decision that the function returns.
+ * After the execution ends, the history is the only place where the decision is stored.
  */
 export const noteAnswers =
   (invoke: WorkflowPorts['invoke'], { history, region, execution }: Place): WorkflowPorts['invoke'] =>
@@ -85,7 +85,7 @@ export const noteAnswers =
     const name = asked.functionName.split(':').at(-1) ?? asked.functionName;
     const { requestId, functionError } = result;
     const told = { ...(requestId && { requestId }), execution };
-    // A failure is recorded in the runtime's own entry, so one failure has one entry.
+    // The runtime records failures in its own entry, so each failure has only one entry.
     history.append({ kind: 'function', region, name, detail: { phase: 'answered', ...told } });
     const { decision, evidence, next } = parsed(result.payload);
     if (!functionError && decision !== undefined)

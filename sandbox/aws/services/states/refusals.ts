@@ -1,6 +1,6 @@
 import { AwsError } from '../../service.ts';
 
-/** Refusals in Step Functions' own words. */
+/** Errors with the same wording as Step Functions. */
 export const refuse = {
   noMachine: (arn: string) => new AwsError('StateMachineDoesNotExist', `State Machine Does Not Exist: '${arn}'`),
   noExecution: (arn: string) => new AwsError('ExecutionDoesNotExist', `Execution Does Not Exist: '${arn}'`),

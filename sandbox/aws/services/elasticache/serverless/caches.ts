@@ -43,7 +43,7 @@ export const deleteServerlessCache =
 export const snapshotName = (name: string | undefined, parameter: string): string =>
   identifier(required(name, parameter), parameter, 255);
 
-/** The calls for serverless caches have other names for their pages, and 50 items in each. */
+/** The serverless operations use different pagination members and return 50 items per page. */
 export const pageOf = <T>(
   all: readonly T[],
   { NextToken }: { readonly NextToken?: string | undefined },
@@ -52,11 +52,11 @@ export const pageOf = <T>(
   return { items, ...(Marker && { NextToken: Marker }) };
 };
 
-/** A status in the case that `Behaviour` asks for. */
+/** Returns a status in the letter case that `Behaviour` specifies. */
 export const spelled = ({ behaviour }: Core, status: string): string =>
   behaviour.serverlessStates === 'upper' ? status.toUpperCase() : status;
 
-/** The API model has no status for a cache that makes a snapshot, and none for a failed restore. */
+/** The API model has no status for a cache that is taking a snapshot, or for a failed restore. */
 const shownAs: Readonly<Record<string, string>> = { snapshotting: 'available', 'restore-failed': 'create-failed' };
 
 export const shownCache = (state: AccountState, cache: ClusterSpec): ServerlessCache => {
@@ -75,7 +75,7 @@ export const shownCache = (state: AccountState, cache: ClusterSpec): ServerlessC
     ...(cache.userGroups && { UserGroupId: cache.userGroups[0] }),
     ...(clusterExists(status) && {
       Endpoint: { Address, Port: portOf(cache) },
-      // A real server has one port.
+      // A real server only has one port.
       ReaderEndpoint: { Address, Port: state.core.backing.portOfServerless ? portOf(cache) : 6380 },
     }),
     SecurityGroupIds: networkOf.SecurityGroups?.flatMap(({ SecurityGroupId }) => SecurityGroupId ?? []),

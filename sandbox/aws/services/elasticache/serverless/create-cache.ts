@@ -12,10 +12,12 @@ import { shownCache } from './caches.ts';
 /** User guide "Quotas for ElastiCache". */
 const cachesPerRegion = 40;
 
-/** The newest is the default. */
+/** The latest version is the default. */
 const majorVersions: Readonly<Record<string, readonly string[]>> = { valkey: ['7', '8', '9'], redis: ['7'] };
 
-/** The cache is `creating`, then `available` or `create-failed`. `Behaviour.serverlessFromS3` says what it holds. */
+/**
+ * The cache goes from `creating` to `available` or `create-failed`. `Behaviour.serverlessFromS3` determines its data.
+ */
 export const createServerlessCache =
   (state: AccountState) =>
   (input: CreateServerlessCacheRequest, call: Call): CreateServerlessCacheResponse => {
@@ -84,12 +86,12 @@ const settingsOf = (input: CreateServerlessCacheRequest): ServerlessSettings => 
   };
 };
 
-/** The API model has errors of their own only for the user group. */
+/** The API model only has dedicated errors for the user group. */
 const refuseFlaws = ({ behaviour: { flaws } }: Core, input: CreateServerlessCacheRequest): void => {
   const { UserGroupId = '', SubnetIds = [], SecurityGroupIds = [], KmsKeyId = '' } = input;
   if (flaws[UserGroupId] === 'absent')
     throw new AwsError('UserGroupNotFound', `User group ${UserGroupId} not found.`, { status: 404 });
   if (flaws[UserGroupId]) throw new AwsError('InvalidUserGroupState', `User group ${UserGroupId} is not active.`);
   const flawed = [...SubnetIds, ...SecurityGroupIds, KmsKeyId].find((name) => flaws[name]);
-  if (flawed) throw refusals.value(`${flawed} does not exist, or cannot be used for this cache.`);
+  if (flawed) throw refusals.value(`${flawed} does not exist or cannot be used for this cache.`);
 };

@@ -18,7 +18,7 @@ import type { Behaviour } from '../settings.ts';
 import { liveSnapshots } from '../snapshots.ts';
 import { findCache, pageOf, shownCache, snapshotName, spelled } from './caches.ts';
 
-/** All calls but the description answer with one snapshot. */
+/** Every operation except Describe returns a single snapshot. */
 type Answer = CreateServerlessCacheSnapshotResponse;
 
 export const createServerlessCacheSnapshot =
