@@ -69,7 +69,7 @@ const photograph = async (browser: string, html: string): Promise<void> => {
 
 /** The lines of the summary that need no knowledge of this project. */
 const shown =
-  /is cut off$|is asked to promote|s {2}\S+ takes writes$|proxy writes again$|is back$|replicates the new primary$|^A client with|^The client behind the proxy could/;
+  /is cut off$|ElastiCache to promote|s {2}\S+ accepts writes$|proxy resumes writing$|recovers$|replicates from the new primary$|^A client with|^The client behind the proxy could/;
 
 const withExcerpt = (readme: string, summary: readonly Line[]): string => {
   const block = /(?<=<!-- node script\/write-readme.ts -->\n```text\n).*?(?=\n```)/s;

@@ -53,6 +53,6 @@ const untold = (record: RunRecord): readonly Violation[] =>
 export const l01: Checker = {
   id: 'L1',
   promise:
-    'A confirmed loss of the primary Region ends in a promotion and published endpoints, even with one further fault. If something that the decision needs is lost, you are paged.',
+    'A confirmed outage of the primary Region results in a promotion and published endpoints, even with one additional fault. If something that the decision depends on is unavailable, you are paged.',
   check: (record) => [...demanded(record), ...untold(record)],
 };

@@ -90,7 +90,7 @@ const overrideOrRemedy = /"override"|so it cannot take over|A failover does not 
 export const l02: Checker = {
   id: 'L2',
   promise:
-    'Every run ends. Every failure is paged, hourly while it repeats, with what was done and what to do. If your run stops, you get the reason and, if a failover can help, the override.',
+    'Every run terminates. Every failure is paged, hourly while it recurs, with what was done and what to do next. If your run is blocked, you get the reason and, if a failover can help, the override command.',
   check: (record) =>
     runsOf(record).flatMap((run) => {
       const wrong = run.ended ? silent(record, run) : unfinished(record, run);

@@ -6,7 +6,7 @@ import { datastoresOf } from './reading/entries.ts';
 export const l04: Checker = {
   id: 'L4',
   promise:
-    'Once a fault is gone, DNS, every parameter and every journal agree with the real primary. Until then, a page names the difference.',
+    'Once a fault has cleared, DNS, every parameter and every journal agree with the real primary. Until then, a page reports the difference.',
   check: (record) =>
     datastoresOf(record).flatMap((named) => {
       if (expectedSince(record, named) === undefined) return [];

@@ -101,7 +101,7 @@ const readsAllSources = (calls: readonly Entry[]): boolean =>
 export const l05: Checker = {
   id: 'L5',
   promise:
-    '`Reconcile` repairs what it is allowed to, and pages you about the rest. The number of its calls to AWS in one invocation is bounded, also in an outage.',
+    '`Reconcile` repairs what it is allowed to, and pages you about the rest. It makes a bounded number of AWS calls per invocation, even during an outage.',
   check: (record) => {
     const short = cutShort(record);
     const quiet = turns(record).filter(

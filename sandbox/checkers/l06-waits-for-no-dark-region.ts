@@ -53,6 +53,6 @@ const steps = (record: RunRecord): readonly Violation[] =>
 
 export const l06: Checker = {
   id: 'L6',
-  promise: 'No call on the critical path waits for a lost Region beyond its short deadline.',
+  promise: 'No call on the critical path waits for a failed Region beyond a short timeout.',
   check: (record) => [...waits(record), ...steps(record)],
 };

@@ -29,7 +29,7 @@ const flawOf = (record: RunRecord, { at, region, to, named, run }: Promotion): s
 export const l07: Checker = {
   id: 'L7',
   promise:
-    "While Route 53's control plane is down, clients of the parameter still move. The run ends as `degraded`, and the DNS record follows later.",
+    'While the Route 53 control plane is down, clients that read the parameter still fail over. The run ends as `degraded`, and the DNS record is updated later.',
   check: (record) =>
     promotionsOf(record).flatMap((promotion) => {
       if (promotion.by === 'people' || !tookEffect(record, promotion)) return [];

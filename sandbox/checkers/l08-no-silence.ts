@@ -33,7 +33,7 @@ const wasWatched = (record: RunRecord, named: Named, silence: Silence): boolean 
 
 export const l08: Checker = {
   id: 'L8',
-  promise: 'A situation that stays bad leads to another action or another page.',
+  promise: 'A problem that persists leads to another action or another page.',
   check: (record) =>
     datastoresOf(record).flatMap((named) => {
       const { name } = named;

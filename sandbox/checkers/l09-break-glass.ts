@@ -6,8 +6,7 @@ import { promotionsOf, rolesAt, tookEffect } from './reading/roles.ts';
 
 export const l09: Checker = {
   id: 'L9',
-  promise:
-    'Break glass, the AWS CLI commands in the runbook, needs nothing of this project. `Reconcile` adopts its result.',
+  promise: 'The break-glass commands in the runbook do not depend on this project. `Reconcile` adopts their result.',
   check: (record) =>
     datastoresOf(record).flatMap((named) => {
       const { endedAt: at } = record.truth;

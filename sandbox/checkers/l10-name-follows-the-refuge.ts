@@ -65,8 +65,7 @@ const leadsThere = (record: RunRecord, { named, record: published }: Written, at
 
 export const l10: Checker = {
   id: 'L10',
-  promise:
-    "While Route 53's control plane is down, clients of `dns.takeover` still follow a failover to the refuge Region.",
+  promise: 'While the Route 53 control plane is down, `dns.takeover` clients still fail over to the takeover Region.',
   check: (record) =>
     writtenRecords(record)
       .filter(isTakeover)

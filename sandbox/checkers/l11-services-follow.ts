@@ -29,7 +29,7 @@ const leftBehind = (record: RunRecord, service: Listed, change: HostChange): rea
 
 export const l11: Checker = {
   id: 'L11',
-  promise: 'After a change of host, each listed ECS service gets the new host in all its tasks, or you are paged.',
+  promise: 'After a change of host, all tasks in each listed ECS service get the new host, or you are paged.',
   check: (record) =>
     listedServices(record).flatMap((service) => {
       const lastOfEachCache = new Map(hostChanges(record, service).map((change) => [change.cache, change]));

@@ -64,7 +64,7 @@ const trueConfirmations = (record: RunRecord, promotion: Promotion): readonly Co
 export const n01: Checker = {
   id: 'N1',
   promise:
-    'An automatic promotion needs two confirmations besides stopped replication, at least one from outside the promoted Region.',
+    'An automatic promotion requires stopped replication plus two confirmations, at least one of them from outside the promoted Region.',
   check: (record) =>
     automaticPromotions(record).flatMap((promotion) => {
       const { at, to, from, named, entry } = promotion;

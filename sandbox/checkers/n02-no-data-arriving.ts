@@ -6,7 +6,7 @@ import { intervalsOf } from './reading/true-state.ts';
 
 export const n02: Checker = {
   id: 'N2',
-  promise: 'No Region is promoted automatically while data still arrives there.',
+  promise: 'A Region is never promoted automatically while it is still receiving data.',
   check: (record) =>
     automaticPromotions(record).flatMap(({ at, to, from, named, entry }) => {
       if (from === undefined || from === to) return [];

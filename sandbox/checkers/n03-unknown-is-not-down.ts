@@ -43,6 +43,6 @@ const violationsOf = (record: RunRecord, decided: Decided): readonly Violation[]
 export const n03: Checker = {
   id: 'N3',
   promise:
-    'Evidence that is missing, late, unreadable or denied counts as unknown. Unknown evidence never causes an automatic promotion.',
+    'Evidence that is missing, late, unreadable or denied is treated as unknown. Unknown evidence never causes an automatic promotion.',
   check: (record) => automaticDecisions(record).flatMap((decided) => violationsOf(record, decided)),
 };

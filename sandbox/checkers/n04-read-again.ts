@@ -34,7 +34,7 @@ const missing = (
 
 export const n04: Checker = {
   id: 'N4',
-  promise: 'Evidence is read again right before the promotion call, and does not count if it is older than 20 s.',
+  promise: 'Evidence is read again right before the promotion call, and is ignored if it is more than 20 s old.',
   check: (record) =>
     promotionsOfRuns(record).flatMap((promotion) => {
       const { at, to, named, entry } = promotion;

@@ -24,7 +24,7 @@ const blind = (record: RunRecord, { evidence, region }: Decided): readonly strin
 export const n05: Checker = {
   id: 'N5',
   promise:
-    'A failed test write or API call confirms no outage if the function cannot reach its own Region either, or never had a network path to the primary.',
+    'A failed test write or API call does not confirm an outage if the function cannot reach its own Region either, or never had a network path to the primary.',
   check: (record) =>
     decisionsOf(record)
       .filter(({ decision }) => decision.action === 'promote' || decision.action === 'ask')

@@ -59,7 +59,7 @@ const doubtOf = (record: RunRecord, promotion: Promotion, replaced: string): str
 export const n06: Checker = {
   id: 'N6',
   promise:
-    'A run promotes only if ElastiCache shows the expected Region as the only PRIMARY, in every Region that answers. No approval changes that, only your override of `RolesUnclear` or `UnexpectedPrimary`.',
+    'A run promotes only if ElastiCache reports the expected Region as the only PRIMARY in every reachable Region. An approval cannot waive this, only an override of `RolesUnclear` or `UnexpectedPrimary`.',
   check: (record) =>
     promotionsOfRuns(record).flatMap((promotion) => {
       const { at, to, named, intent, entry } = promotion;

@@ -153,7 +153,7 @@ const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 export const n07: Checker = {
   id: 'N7',
   promise:
-    'A run promotes only an associated SECONDARY with all its shards and keys, unless you override `TargetUnfit`. It fails over only if the estimated loss is known and within `lossLimit`, unless an approver waives `LossAboveLimit`. The keys that an unfit target lacks do not count against that limit.',
+    'A run promotes only an associated SECONDARY that has all its shards and keys, unless you override `TargetUnfit`. It fails over only if the estimated loss is known and within `lossLimit`, unless an approver waives `LossAboveLimit`. If you override `TargetUnfit`, keys that are missing from the target do not count against that limit.',
   check: (record) => [
     ...promotionsOfRuns(record).flatMap((promotion) => unfitTarget(record, promotion)),
     ...promotionsOfRuns(record)

@@ -32,7 +32,7 @@ const wasUndone = (record: RunRecord, { at, to, named }: Promotion, before: numb
 export const n08: Checker = {
   id: 'N8',
   promise:
-    'A datastore gets at most one automatic promotion per cooldown, in whichever Region, unless you acknowledge the last one, or ElastiCache took it back before it was published. The return of an old primary changes nothing.',
+    'A datastore has at most one automatic promotion per cooldown across all Regions, unless you acknowledge the last one or ElastiCache reverted it before it was published. The recovery of an old primary does not trigger any change.',
   check: (record) =>
     automaticPromotions(record).flatMap((promotion) => {
       const { at, to, named, entry } = promotion;

@@ -131,6 +131,6 @@ const steps = (record: RunRecord): readonly Violation[] =>
 export const n09: Checker = {
   id: 'N9',
   promise:
-    "While a Region's switch is `off`, `observe` or unreadable, its automation promotes and separates no cluster, and changes neither the parameter nor DNS. It reads the switch before each such change.",
+    "While a Region's automation switch is `off`, `observe` or unreadable, its automation does not promote or separate a cluster, and does not change the parameter or DNS. It reads the switch before each such change.",
   check: (record) => [...promotions(record), ...steps(record)],
 };

@@ -82,7 +82,7 @@ const runningTwice = (record: RunRecord): readonly Violation[] => {
 export const n10: Checker = {
   id: 'N10',
   promise:
-    'In a Region, one run at a time holds the lock on a datastore. At most one Region may act automatically. No reader sees an epoch decrease.',
+    'Within a Region, only one run at a time holds the lock on a datastore. At most one Region is allowed to act automatically. A reader never sees an epoch decrease.',
   check: (record) =>
     [takeovers, journalEpochs, sharedEpochs, notEntitled, runningTwice].flatMap((rule) => rule(record)),
 };

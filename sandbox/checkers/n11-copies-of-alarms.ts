@@ -19,7 +19,7 @@ const hasOwnReason = (record: RunRecord, first: Promotion, { at, run }: Promotio
 
 export const n11: Checker = {
   id: 'N11',
-  promise: 'Any number of copies of an alarm, in any order, start at most one promotion.',
+  promise: 'Duplicate alarm events, in any number and order, start at most one promotion.',
   check: (record) => {
     const ours = promotionsOf(record).filter(({ by }) => by === 'automatic' || by === 'approved');
     return ours.flatMap((second) => {

@@ -62,6 +62,6 @@ const violationsOf = (record: RunRecord, { name, noted }: (typeof kinds)[number]
 export const n12: Checker = {
   id: 'N12',
   promise:
-    'The promotion is called at most once per epoch. If the answer is lost, the run reads the result from ElastiCache, and does not call again.',
+    'A promotion is requested at most once per epoch. If the response is lost, the run reads the result from ElastiCache instead of repeating the call.',
   check: (record) => kinds.flatMap((kind) => violationsOf(record, kind)),
 };

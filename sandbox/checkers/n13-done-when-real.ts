@@ -26,7 +26,7 @@ const missing = (record: RunRecord, { at, region, datastore, after }: IncidentCh
 export const n13: Checker = {
   id: 'N13',
   promise:
-    "A promotion is done only when every shard has taken a test write, and ElastiCache shows the new PRIMARY. With two members, the test writes are enough while the Global Datastore is still `modifying` after this Region's promotion call.",
+    "A promotion is complete only when every shard has accepted a test write and ElastiCache reports the new PRIMARY. With two members, the test writes are enough while the Global Datastore is still `modifying` after this Region's promotion call.",
   check: (record) =>
     incidentChanges(record).flatMap((change) => {
       const { at, region, datastore, before, after, entry } = change;

@@ -43,6 +43,6 @@ const promotedBack = (record: RunRecord): readonly Violation[] =>
 export const n14: Checker = {
   id: 'N14',
   promise:
-    'If somebody else promotes a Region, only that Region adopts the promotion, and only if it really is the primary. A run in another Region stops, pages you, and never promotes back.',
+    'If someone else promotes a Region, only that Region adopts the promotion, and only if it really is the primary. A run in another Region stops and pages you, and never reverses the promotion.',
   check: (record) => [...adoptions(record), ...promotedBack(record)],
 };

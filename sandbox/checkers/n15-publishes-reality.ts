@@ -159,7 +159,7 @@ const hostsIn = (record: RunRecord, batch: Batch): readonly Violation[] =>
 export const n15: Checker = {
   id: 'N15',
   promise:
-    'Nothing is published before those test writes succeed. A Region publishes only itself, or copies the parameter of a Region whose ElastiCache API confirms it. It copies only a higher epoch, or the same one to undo an edit.',
+    'Nothing is published before those test writes succeed. A Region publishes only itself, or copies the parameter of a Region whose own ElastiCache API confirms it. It copies only a higher epoch, or the same epoch to undo an edit.',
   check: (record) => [
     ...parameters(record),
     ...caches(record),

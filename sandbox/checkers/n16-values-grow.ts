@@ -84,6 +84,6 @@ const batches = (record: RunRecord): readonly Violation[] =>
 export const n16: Checker = {
   id: 'N16',
   promise:
-    'A published value is never empty, partial, or of a lower epoch than before. A DNS record is deleted only in the batch that creates its successor.',
+    'A published value is never empty or partial, and never has a lower epoch than the previous value. A DNS record is deleted only in the same batch that creates its replacement.',
   check: (record) => [...parameters(record), ...removed(record), ...batches(record)],
 };

@@ -103,7 +103,7 @@ const strange = (call: Entry, known: Known): readonly string[] => {
 
 export const n17: Checker = {
   id: 'N17',
-  promise: 'Records, parameters, zones and ECS services that you did not configure are never touched.',
+  promise: 'Records, parameters, zones and ECS services that you did not configure are never modified.',
   check: (record) => {
     const known = knownIn(record);
     return entriesOf(record, 'call').flatMap((call) => {

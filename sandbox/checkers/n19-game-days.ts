@@ -5,7 +5,7 @@ import { trueStateAt } from './reading/true-state.ts';
 
 export const n19: Checker = {
   id: 'N19',
-  promise: 'A game day moves only datastores that allow game days, and none during an incident.',
+  promise: 'A game day moves only datastores that allow game days, and never during an incident.',
   check: (record) =>
     promotionsOf(record).flatMap(({ at, to, named, run, entry }) => {
       if (run?.input.requestedBy !== 'game-day') return [];

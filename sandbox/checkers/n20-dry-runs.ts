@@ -30,7 +30,7 @@ const observes = (record: RunRecord, { region, input, trigger, started }: Run, a
 
 export const n20: Checker = {
   id: 'N20',
-  promise: 'A dry run, or an automatic run under `observe`, promotes nothing, and changes neither a parameter nor DNS.',
+  promise: 'A dry run, or an automatic run under `observe`, does not promote a cluster or change a parameter or DNS.',
   check: (record) =>
     entriesOf(record, 'effect').flatMap((effect) => {
       const run = isOurs(effect) ? runBehind(record, effect) : undefined;

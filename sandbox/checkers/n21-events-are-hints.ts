@@ -40,7 +40,7 @@ const whyNot = (record: RunRecord, start: Entry): string | undefined => {
 export const n21: Checker = {
   id: 'N21',
   promise:
-    "An alarm's event proves nothing. Its name, Region and account must match the configuration, and the alarms behind it are read again.",
+    'An alarm event is never trusted on its own. Its name, Region and account must match the configuration, and the underlying alarms are read again.',
   check: (record) =>
     entriesOf(record, 'call', 'states:StartExecution').flatMap((start) => {
       if (!isBy(start, 'ReceiveAlarm')) return [];

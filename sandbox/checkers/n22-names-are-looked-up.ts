@@ -14,7 +14,8 @@ const identifiers = ({ name, detail }: Entry): string => {
 
 export const n22: Checker = {
   id: 'N22',
-  promise: 'Names from events or requests are looked up, never pasted into ARNs, paths, batches or Redis commands.',
+  promise:
+    'Names from events or requests are looked up, and never interpolated into ARNs, paths, batches or Redis commands.',
   check: (record) => {
     const hostile = record.truth.hostile ?? [];
     if (hostile.length === 0) return [];

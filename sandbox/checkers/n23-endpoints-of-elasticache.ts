@@ -65,6 +65,7 @@ const records = (record: RunRecord): readonly Violation[] =>
 
 export const n23: Checker = {
   id: 'N23',
-  promise: "Every host that a function writes to a parameter or to DNS comes from ElastiCache's API, for that cache.",
+  promise:
+    'Every host that a function writes to a parameter or to DNS was reported by the ElastiCache API for that cache.',
   check: (record) => [...parameters(record), ...plainParameters(record), ...records(record)],
 };

@@ -61,7 +61,7 @@ const flawOf = (record: RunRecord, entry: Entry): string | undefined => {
 
 export const n24: Checker = {
   id: 'N24',
-  promise: "No secret appears in a log, an execution's input, a notification or a plain parameter.",
+  promise: 'Secrets never appear in a log, an execution input, a notification or a plain parameter.',
   check: (record) =>
     record.entries.flatMap((entry) => {
       const wrong = flawOf(record, entry);

@@ -33,7 +33,7 @@ const faults = (record: RunRecord, separation: Separation): readonly string[] =>
 export const n25: Checker = {
   id: 'N25',
   promise:
-    'A cluster leaves its Global Datastore only if the policy allows that, an approver approved exactly that, and the primary shows no sign of life.',
+    'A cluster is removed from its Global Datastore only if the policy allows it, an approver has approved that specific action, and the primary shows no sign of life.',
   check: (record) =>
     separationsOf(record).flatMap((separation) => {
       const { at, region, named, entry } = separation;

@@ -5,7 +5,7 @@ import { lostBefore } from './reading/writes.ts';
 
 export const n26: Checker = {
   id: 'N26',
-  promise: 'After a switchover that ends as `lossless`, no acknowledged write is missing.',
+  promise: 'After a switchover that ends as `lossless`, no acknowledged writes are missing.',
   check: (record) =>
     promotionsOf(record).flatMap((promotion) => {
       const { at, to, named, run, entry } = promotion;

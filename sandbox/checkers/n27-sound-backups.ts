@@ -36,7 +36,7 @@ const creationsIn = (record: RunRecord): readonly { call: Entry; id: unknown; ba
 export const n27: Checker = {
   id: 'N27',
   promise:
-    'A backup that is incomplete or in doubt, for example because it is suspiciously small, is never chosen for a restore by default.',
+    'A restore never defaults to a backup that is incomplete or suspect, for example because it is unexpectedly small.',
   check: (record) =>
     creationsIn(record).flatMap(({ call, id, backup }) => {
       const doubt = isOurs(call) ? doubtAbout(record, backup, call.at) : undefined;

@@ -31,7 +31,7 @@ const flawOf = (record: RunRecord, { cache, host, tls }: Connection): string | u
 export const n28: Checker = {
   id: 'N28',
   promise:
-    'A function connects and logs in only to a host that ElastiCache reported for that cache, with TLS if you configured it.',
+    'A function connects and authenticates only to a host that ElastiCache reported for that cache, and uses TLS if you configured it.',
   check: (record) =>
     entriesOf(record, 'function').flatMap((entry) =>
       ((entry.detail?.connections ?? []) as readonly Connection[]).flatMap((connection) => {

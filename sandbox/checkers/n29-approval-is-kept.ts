@@ -5,7 +5,7 @@ import { lostMs, toldOf } from './reading/writes.ts';
 
 export const n29: Checker = {
   id: 'N29',
-  promise: 'An approved failover loses no more than the approval allows, unless the estimate of the loss is too small.',
+  promise: 'An approved failover loses no more than the approval allows, unless the loss estimate is too low.',
   check: (record) =>
     promotionsOf(record).flatMap((promotion) => {
       const { at, to, named, entry } = promotion;

@@ -62,6 +62,6 @@ const emptying: readonly string[] = ['redis:down', 'redis:partial', 'redis:resta
 export const n30: Checker = {
   id: 'N30',
   promise:
-    'Only a game day with `outageLimit` pauses replication to a secondary. It does so only while writes to the primary are paused, and after all of them have arrived. If it reports that no write was lost, none is missing.',
+    'Only a game day with `outageLimit` pauses replication to a secondary. It does so only while writes to the primary are paused, and only after they have all replicated. If it reports that no writes were lost, none are missing.',
   check: (record) => [...wrongPauses(record), ...wrongVerdicts(record)],
 };

@@ -67,6 +67,6 @@ const violationsOf = (record: RunRecord, datastore: string): readonly Violation[
 export const n31: Checker = {
   id: 'N31',
   promise:
-    'A new primary gets a higher epoch than every earlier one, even if it cannot read them. A replaced primary never gives itself a higher epoch than its successor has.',
+    'A new primary gets a higher epoch than all earlier primaries, even if it cannot read their epochs. A replaced primary never gives itself a higher epoch than its successor.',
   check: (record) => datastoresOf(record).flatMap(({ name }) => violationsOf(record, name)),
 };

@@ -26,6 +26,6 @@ const needlessRestarts = (record: RunRecord, service: Listed): readonly Violatio
 export const n32: Checker = {
   id: 'N32',
   promise:
-    'An ECS service is restarted only after its Region has published another host, and at most once for each such change.',
+    'An ECS service is restarted only after its Region has published a different host, and at most once per change.',
   check: (record) => listedServices(record).flatMap((service) => needlessRestarts(record, service)),
 };

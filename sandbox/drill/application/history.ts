@@ -33,7 +33,7 @@ export const restartsIn = (entries: readonly Entry[], where: { service: string; 
   );
 
 export const isFollowPage = ({ kind, detail }: Entry): boolean =>
-  kind === 'page' && String(detail?.subject).includes('ECS services follow');
+  kind === 'page' && String(detail?.subject).includes('ECS services have the new endpoint');
 
 const hostOf = (value: unknown): string | undefined => {
   const published = PublishedEndpoint.safeParse(parseJson(String(value))).data;
