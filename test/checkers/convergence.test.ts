@@ -65,10 +65,10 @@ test.each<[string, Partial<View>]>([
   ['the TXT record has epoch none', { dns: { target: host, epoch: undefined } }],
   ['the TXT record has epoch 1', { dns: { target: host, epoch: epoch(1) } }],
   ['the TXT record has epoch 3', { isCache: true, dns: { target: host, epoch: epoch(3) } }],
-  ['the flag is raised', { takeover: { isRaised: true, target: host } }],
-  ['clients of DNS go to old', { takeover: { isRaised: false, target: 'old' } }],
-  ['the key in us-west-2 holds 1 us-east-1', { key: { value: `1 ${east}` } }],
-  ['the key in us-west-2 holds 2', { settings: { ...converged.settings, announcePrimary: false } }],
+  ['the takeover flag is raised', { takeover: { isRaised: true, target: host } }],
+  ['DNS clients resolve to old', { takeover: { isRaised: false, target: 'old' } }],
+  ['the key in us-west-2 contains 1 us-east-1', { key: { value: `1 ${east}` } }],
+  ['the key in us-west-2 contains 2', { settings: { ...converged.settings, announcePrimary: false } }],
 ])('not converged: %s', (difference, change) => {
   expect(differencesIn({ ...converged, ...change })).toContainEqual(expect.stringContaining(difference));
 });

@@ -101,7 +101,7 @@ refuses([
   ],
   ['N1', 'what people declined', [...noOutage(), answered(64, 'RequestApproval', { caught: true })], ': nothing'],
   ['N2', 'data that arrived 15 s ago', blackoutAt(50), 'until 50.0 s; it must have stopped for 20 s'],
-  ['N3', 'an unreadable switch', [decided(63, { automation: 'unreadable' })], 'the switch was unreadable'],
+  ['N3', 'an unreadable switch', [decided(63, { automation: 'unreadable' })], 'the automation switch was unreadable'],
   ['N3', 'a refused call as a dead API', [asksPrimary('AccessDenied'), decided(63)], 'had answered AccessDenied'],
   ['N4', 'caches that were not read again', unread, 'again: the caches'],
   ['N4', 'the same after an approval', approved(unread), 'after an approval in us-west-2'],
@@ -154,7 +154,7 @@ refuses([
     [turned(5, 'off'), ...separated],
     'separated sessions by itself',
   ],
-  ['N25', 'a separation that the policy forbids', [...separated, yes], 'the policy does not know it'],
+  ['N25', 'a separation that the policy forbids', [...separated, yes], 'the policy does not allow it'],
   [
     'N25',
     'an approval of the promotion only',

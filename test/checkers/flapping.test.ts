@@ -29,7 +29,7 @@ accepts([
   ['N15', 'a copy that a stale API confirms behind a flapping link', [...replaced, ...blip, staleView, copies]],
 ]);
 
-const notPrimary = 'us-west-2 was not the primary in truth';
+const notPrimary = 'us-west-2 was not the actual primary';
 
 refuses([
   [

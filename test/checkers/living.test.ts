@@ -107,9 +107,9 @@ const flagSeen = effect(100, 'route53:HealthChanged', { path: '/sessions', isHea
 
 refuses([
   ['L1', 'a loss without a promotion', calm(), 'by 300.0 s, and it was not promoted', { mustPromote }],
-  ['L1', 'a dark primary and no page', dark, 'nothing was promoted and nobody was told'],
+  ['L1', 'a dark primary and no page', dark, 'nothing was promoted and no page was sent'],
   ['L2', 'a run that never ends', [started(1)], 'never ended', { settled: true }],
-  ['L2', 'a failure without a page', failed, 'ended as FAILED (PromotionTimedOut), and nobody was told'],
+  ['L2', 'a failure without a page', failed, 'ended as FAILED (PromotionTimedOut), but no page was sent'],
   ['L2', 'an alarm in place of the page of a function', [...failed, ownAlarm], 'and nobody was told'],
   ['L2', 'a hold whose page has no override', [...held, page(4)], 'no page has the JSON'],
   ['L3', 'a crash that leaves a difference', [...quiet, crash, stale], 'us-east-1 publishes epoch 1'],
@@ -135,8 +135,8 @@ refuses([
   ['L5', 'endless retries', [...turn('a', 11), ...turn('b', 200, 'ThrottlingException')], 'made 200 calls'],
   ['L6', 'a long wait for one call', [gaveUp(20_000)], 'waited 20000 ms for elasticache:DescribeReplicationGroups'],
   ['L6', 'a long step while a Region is dark', assesses(30_000), 'while us-east-1 was dark'],
-  ['L7', 'a run that does not report the old DNS record', asIfWell, 'its run closed as if all was well'],
-  ['L7', 'a run that fails', closes('RecordBusy'), 'its run failed for that: RecordBusy'],
+  ['L7', 'a run that does not report the old DNS record', asIfWell, 'its run was not reported as degraded'],
+  ['L7', 'a run that fails', closes('RecordBusy'), 'its run failed as a result: RecordBusy'],
   ['L8', 'an outage without a page for 83 minutes', unserved, 'for 83 minutes from 20.0 s nothing', { endedAt }],
   [
     'L8',

@@ -20,7 +20,7 @@ const judged = (isLossless: boolean): Entry[] => [
 const noLimit = { gameDays: { home: east, soak: 0, criteria: { outage: 180 } } };
 
 refuses([
-  ['N30', 'the configuration allows no outage', inOrder, 'it allows no outage', noLimit],
+  ['N30', 'the configuration allows no outage', inOrder, 'it does not allow a staged outage', noLimit],
   ['N30', 'the secondary is paused first', [...primary, paused(west, [9, 20])], 'its primary was not paused'],
   ['N30', 'a write is still on its way', [...primary, paused(west, [11, 20], { isBehind: true })], 'it lacked'],
   ['N30', 'the secondary is released last', [...primary, paused(west, [11, 36])], 'before its own'],

@@ -88,14 +88,20 @@ refuses([
     [put(1, west, 'evil.example.com', { parameter: 'reader' })],
     'wrote evil.example.com',
   ],
-  ['N24', 'a secret in a log', [log('{"password":"hunter2-hunter2"}')], 'at 1.0 s holds a secret', { secrets }],
-  ['N24', 'a secret in a page', [page(1, { message: 'hunter2-hunter2' })], 'at 1.0 s holds a secret', { secrets }],
-  ['N24', 'a secret in an input', [started(1, { reason: 'hunter2-hunter2' })], 'at 1.0 s holds a secret', { secrets }],
-  ['N24', 'a task token in a log', [asks, log(`{"token":"${token}"}`)], 'holds a task token'],
-  ['N27', 'a restore of half a backup', [restores], 'it was not complete'],
-  ['N27', 'half a serverless backup', [restoresServerless('catalog-1/catalog-1-0001.rdb')], 'it was not complete'],
-  ['N27', 'a restore of a doubtful backup', [completes, doubts, restores], 'it was in doubt'],
-  ['N24', 'an escaped control character in a log', [log('{"reason":"\\u001b[2J"}')], 'holds a control character'],
+  ['N24', 'a secret in a log', [log('{"password":"hunter2-hunter2"}')], 'at 1.0 s contains a secret', { secrets }],
+  ['N24', 'a secret in a page', [page(1, { message: 'hunter2-hunter2' })], 'at 1.0 s contains a secret', { secrets }],
+  [
+    'N24',
+    'a secret in an input',
+    [started(1, { reason: 'hunter2-hunter2' })],
+    'at 1.0 s contains a secret',
+    { secrets },
+  ],
+  ['N24', 'a task token in a log', [asks, log(`{"token":"${token}"}`)], 'contains a task token'],
+  ['N27', 'a restore of half a backup', [restores], 'it was incomplete'],
+  ['N27', 'half a serverless backup', [restoresServerless('catalog-1/catalog-1-0001.rdb')], 'it was incomplete'],
+  ['N27', 'a restore of a doubtful backup', [completes, doubts, restores], 'it was suspect'],
+  ['N24', 'an escaped control character in a log', [log('{"reason":"\\u001b[2J"}')], 'contains a control character'],
 ]);
 
 accepts([

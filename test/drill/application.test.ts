@@ -72,6 +72,6 @@ test('the drill counts lost writes, and a late write to the old primary does not
 
 test('the flags of an application are read, and refused where nothing would be restarted', () => {
   expect(readFlags(['--restart', '--cluster-mode'])).toMatchObject({ restart: true, clusterMode: true });
-  expect(() => readFlags(['--restore', '--test', '--restart'])).toThrow('leave out --restart');
+  expect(() => readFlags(['--restore', '--test', '--restart'])).toThrow('remove --restart');
   expect(() => readFlags(['--exported', 'out', '--restart'])).toThrow('list ecsServices');
 });

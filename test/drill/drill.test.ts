@@ -213,15 +213,15 @@ test('the drill reads every flag, and each flag has a default', () => {
 
 test.each([
   ['--wat', /^Unknown option '--wat': see script\/drill --help$/],
-  ['--seed x', /^--seed takes a whole number from 0 to 4294967295, not 'x'$/],
-  ['--switchover --game-day', /^--switchover and --game-day are different drills: give one of them$/],
-  ['--restore --kind memcached', /^--kind takes serverless or node, not 'memcached'$/],
-  ['--stale-reads', /^--stale-reads is a setting of the proxy: add --proxy$/],
+  ['--seed x', /^--seed expects a whole number from 0 to 4294967295, not 'x'$/],
+  ['--switchover --game-day', /^--switchover and --game-day are different drills: specify only one$/],
+  ['--restore --kind memcached', /^--kind expects serverless or node, not 'memcached'$/],
+  ['--stale-reads', /^--stale-reads is a proxy setting: add --proxy$/],
   ['--restore --proxy --stale-reads', /leave out --proxy and --stale-reads$/],
   ['--kind node', /add --restore$/],
-  ['--restore --kind node --cluster-mode', /leave out --cluster-mode$/],
-  ['--restore --kind node --config own.ts', /^--kind changes only the demo/],
-  ['--port 70000', /^--port takes a whole number from 1 to 65535, not '70000'$/],
+  ['--restore --kind node --cluster-mode', /remove --cluster-mode$/],
+  ['--restore --kind node --config own.ts', /^--kind only applies to the demo/],
+  ['--port 70000', /^--port expects a whole number from 1 to 65535, not '70000'$/],
 ])('the drill refuses %s with one line', (args, says) => {
   const read = () => readFlags(args.split(' '));
   expect(read).toThrow(UsageError);
@@ -245,9 +245,9 @@ test('a drill without the control plane fails unless the flag brought the client
       ({ check }) => check === 'name-followed',
     )?.violations;
   expect(found(plus(seen))).toEqual([]);
-  expect(found({})).toEqual(['Route 53 never saw the flag']);
+  expect(found({})).toEqual(['Route 53 never detected the takeover flag']);
   expect(found({ ...plus(seen), ...writingOnlyIn(east) })).toContain(
-    'the record client could not write before us-east-1 was back',
+    'the record client could not write until us-east-1 had recovered',
   );
 });
 
@@ -267,7 +267,7 @@ test.each([
 
 test.each([
   ['reads from a replica', [-1, 9, 19, 29, 39, 49, 59, 69], [], []],
-  ['reads only from the new primary', [-1, 54, 60], [], ['no replica answered a read', 'it could not read for 55 s']],
+  ['reads only from the new primary', [-1, 54, 60], [], ['no replica served a read', 'it could not read for 55 s']],
   ['stops reading', [-1, 9, 19, 29, 39, 49, 59], [], ['it could not read for 11 s']],
   [
     'loses a write to a replica',

@@ -100,7 +100,7 @@ test('every intrinsic function resolves', async () => {
 
 test.each([
   [{ Ref: 'Missing' }, 'Ref names Missing'],
-  [{ 'Fn::GetAtt': ['Missing', 'Arn'] }, 'Missing.Arn, which is no resource'],
+  [{ 'Fn::GetAtt': ['Missing', 'Arn'] }, 'Missing.Arn, which is not a resource'],
   [{ 'Fn::GetAtt': ['Role', 'Colour'] }, 'Role.Colour, which has no such attribute'],
   [{ 'Fn::Sub': 'x-${Missing}' }, 'Ref names Missing'],
   [{ 'Fn::Transform': {} }, 'Fn::Transform is not known'],

@@ -91,7 +91,7 @@ test('a denial gives the reason in the words of AWS, or names what the sandbox c
     reason: 'because the sandbox does not evaluate the condition operator DateLessThan',
   });
   expect(judge([allow({ Condition: { Bool: { 'aws:MultiFactorAuthPresent': 'true' } } })])).toMatchObject({
-    reason: 'because the sandbox does not know the condition key aws:MultiFactorAuthPresent',
+    reason: 'because the sandbox does not support the condition key aws:MultiFactorAuthPresent',
   });
 });
 

@@ -116,7 +116,7 @@ test('the sandbox accepts commands from other terminals, and ends all its proces
   expect(await sandbox('blackout', 'mars', '--port', port)).toEqual({
     status: 2,
     out: '',
-    err: "sandbox: no Region called 'mars'; there are us-east-1, us-west-2, eu-west-1\n",
+    err: "sandbox: there is no Region named 'mars'; the sandbox has us-east-1, us-west-2, eu-west-1\n",
   });
 
   const pids = descendants(child.pid).map(({ pid }) => pid);

@@ -53,7 +53,7 @@ export const backups: readonly Scenario[] = [
   {
     name: 'restore-in-the-other-region',
     about:
-      'The Region of a cache without a standby is lost: people restore its last backup in the other one, and clients follow. When that Region returns, SNS refuses its first pages, and Route 53 cannot be changed yet. A page says when DNS record updated.',
+      'The Region of a cache no standby is lost: people restore its last backup in the other one, and clients follow. When that Region returns, SNS refuses its first pages, and Route 53 cannot be changed yet. A page says when DNS record updated.',
     shape: 'backups',
     play: async (stage) => {
       await backUp(stage);

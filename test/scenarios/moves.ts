@@ -37,7 +37,7 @@ export const epochIn = ({ see }: Stage, region: string): string => {
 
 /** Waits until the key in a Region's cache holds a value. */
 export const untilKey = (stage: Stage, { region = stage.primary, value = '', within = 0 }): Promise<void> =>
-  stage.until(`the key in ${region} holds ${value}`, () => stage.see.announced(region) === value, { within });
+  stage.until(`the key in ${region} contains ${value}`, () => stage.see.announced(region) === value, { within });
 
 /** Waits until every Region sees the Global Datastore as `available`, which it is some minutes after a promotion. */
 export const untilSettled = ({ until, elasticache, regions }: Stage): Promise<void> =>

@@ -40,8 +40,7 @@ export const news: readonly Scenario[] = [
   },
   {
     name: 'backed-up-cache-loses-its-protection',
-    about:
-      'A cache without a standby comes back empty, and then the Region of its restore is away: people hear of each.',
+    about: 'A cache no standby comes back empty, and then the Region of its restore is away: people hear of each.',
     shape: 'backups',
     play: async (stage) => {
       const cluster = { region: stage.primary, id: 'catalog-use1' };

@@ -21,7 +21,8 @@ const untilFollowing = async (stage: Stage, region: string, at: Site = stage.pre
   const before = told();
   await stage.until(`the service of ${region} follows`, () => told() > before, { within: 12 * minute, every: second });
   const hosts = String(stage.ecs.hosts(region));
-  if (hosts !== stage.see.host(at)) throw new Error(`a page says that ${region} follows, and its tasks have ${hosts}`);
+  if (hosts !== stage.see.host(at))
+    throw new Error(`a page reports that ${region} has rejoined, and its tasks have ${hosts}`);
 };
 
 const switchOver = async (stage: Stage, to = stage.preferred): Promise<void> => {

@@ -129,7 +129,7 @@ export const switchovers: readonly Scenario[] = [
   },
   {
     name: 'switchover-there-and-back',
-    about: 'People move the primary to the other Region, and home again: the same request, and no write is lost.',
+    about: 'People move the primary to the other Regionand back again: the same request, and no write is lost.',
     play: async (stage) => {
       await switchOver(stage);
       await untilPublished(stage);

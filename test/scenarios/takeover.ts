@@ -244,7 +244,8 @@ const rows: readonly Scenario[] = [
   },
   {
     name: 'takeover-while-s3-hangs',
-    about: 'S3 answers no function: the failover is as fast as ever, people are paged, and the flag is raised later.',
+    about:
+      'S3 answers no function: the failover is as fast as ever, people are paged, and the takeover flag is raised later.',
     play: async (stage) => {
       const heal = stage.faults.add(s3, { kind: 'timeout-before' });
       losePrimary(stage);
@@ -262,7 +263,7 @@ const rows: readonly Scenario[] = [
       // The hourly check may have passed just before.
       await untilPaged(stage, 'FlagUnseen', 80 * minute);
       losePrimary(stage);
-      await untilPaged(stage, 'the flag is raised, but Route 53 is not acting on it', 8 * minute);
+      await untilPaged(stage, 'the takeover flag is raised, but Route 53 is not acting on it', 8 * minute);
       show();
       await untilNameLeadsTo(stage, refuge, followsWithin);
     },

@@ -27,7 +27,7 @@ const taken = async (host: string): Promise<string> => {
 
 test('sandbox up with a port that is in use says so in one line, and ends with status 2', async () => {
   const port = await taken('127.0.0.1');
-  const err = expect.stringMatching(`^(.* …\n)+sandbox: port ${port} is taken: choose another with --port\n$`);
+  const err = expect.stringMatching(`^(.* …\n)+sandbox: port ${port} is in use: choose another with --port\n$`);
   expect(await sandbox('up', '--demo', '--port', port)).toEqual({ status: 2, out: '', err });
 });
 
@@ -48,7 +48,7 @@ test('sandbox up shows its steps, and Ctrl-C during them ends it without a word,
   }
 
   expect(await ended).toEqual([130, null]);
-  expect(lines).toContain('Starting the servers of sessions …');
+  expect(lines).toContain('Starting the servers for sessions …');
   expect(lines.filter((line) => !line.endsWith(' …'))).toEqual([]);
   await eventually(() => !pids.some(isAlive) && readdirSync(TMPDIR).length === 0);
 });
@@ -76,9 +76,9 @@ test('a drill with --proxy says at once that HAProxy is missing', async () => {
 });
 
 test.each([
-  ['wat', "sandbox: no command called 'wat': see npm run sandbox -- --help\n"],
+  ['wat', "sandbox: unknown command 'wat': see npm run sandbox -- --help\n"],
   ['up --wat', "sandbox: Unknown option '--wat': see npm run sandbox -- --help\n"],
-  ['up --demo --config mine.ts', 'sandbox: give either --demo or --config\n'],
+  ['up --demo --config mine.ts', 'sandbox: specify either --demo or --config\n'],
   ['cut us-east-1', 'sandbox: cut takes <region> <region>: see npm run sandbox -- --help\n'],
 ])('the invalid command "sandbox %s" prints one line and ends with status 2', async (args, err) => {
   expect(await sandbox(...args.split(' '))).toEqual({ status: 2, out: '', err });

@@ -42,7 +42,7 @@ test('a game day begins only with services that would follow, waits for them, an
     ecs.change(ecs.web(home), { controller: 'ECS' });
     await advance(2 * minuteMs);
     const passed =
-      /AwaitServices +the ECS services follow.*WatchSoak.*MoveHome.*AwaitServices +the ECS services follow/s;
+      /AwaitServices +the ECS services have the new endpoint.*WatchSoak.*MoveHome.*AwaitServices +the ECS services have the new endpoint/s;
     expect(await gdf('gdf game-day --soak 0')).toMatchObject(saying(0, passed));
 
     await advance(5 * minuteMs);

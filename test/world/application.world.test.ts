@@ -145,7 +145,7 @@ test("after the failover, the manual's entry point logs in with REDIS_URL alone.
 test('a command that ends at once ends the sandbox, with one line', async () => {
   const ended: string[] = [];
   await expect(rehearse('exit 127', [async () => void ended.push('sandbox')])).rejects.toThrow(
-    /^--run: the command ended with status 127 in \S+ The shell could not run it/,
+    /^--run: the command exited with status 127 in \S+ The shell could not run it/,
   );
   expect(ended).toEqual(['sandbox']);
 });

@@ -104,7 +104,7 @@ test('a restore beside the cluster in use has the values and the times to live o
 test("the sandbox's commands write to the cluster in use, kill it and revive it", async () => {
   const write = () => actions.write(world, ['catalog']);
   const tookIt = ['parameter', 'record'].map((way) =>
-    expect.stringContaining(`catalog-use1-b in us-east-1 took the write: writes:${way} is 1`),
+    expect.stringContaining(`catalog-use1-b in us-east-1 accepted the write: writes:${way} is 1`),
   );
   expect(await write()).toEqual(tookIt);
   expect(actions.addresses(world).join('\n')).toMatch(

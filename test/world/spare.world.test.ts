@@ -67,7 +67,7 @@ test("the sandbox's commands mean the cluster in use", async () => {
     outcome: 'published',
   });
   const write = async () => (await actions.write(world, [cache]))[0];
-  expect(await write()).toContain('catalog-use1-b in us-east-1 took the write: writes:parameter is 1');
+  expect(await write()).toContain('catalog-use1-b in us-east-1 accepted the write: writes:parameter is 1');
   expect(actions.addresses(world).join('\n')).toMatch(
     /127\.0\.1\.1 master\.catalog-use1\..*51 master\.catalog-use1-b\./s,
   );
