@@ -7,9 +7,9 @@ import { checkers } from '../../sandbox/checkers.ts';
 import { parseOnly } from '../cli/parse-only.ts';
 import { pageOf, pages } from './markdown.ts';
 
-test('docs/safety.md lists the promise of each checker', () => {
-  const rows = [...pageOf('docs/safety.md').text.matchAll(/^- \*\*([NL]\d+)\*\* (.+)$/gm)];
-  const listed = rows.map(([, id, promise]) => `${id}: ${promise}`);
+test('docs/safety.md lists the guarantee of each checker', () => {
+  const rows = [...pageOf('docs/safety.md').text.matchAll(/^- \*\*([NL]\d+)\*\* (.+(?:\n {2}.+)*)/gm)];
+  const listed = rows.map(([, id, promise = '']) => `${id}: ${promise.replace(/\n +/g, ' ')}`);
   expect(listed.sort()).toEqual(checkers.map(({ id, promise }) => `${id}: ${promise}`).sort());
 });
 
@@ -17,16 +17,16 @@ const examples = pages.flatMap(({ file, text }) =>
   [...text.matchAll(/\{"datastore": ?"(?!<)[^{}]*(?:\{[^{}]*\}[^{}]*)*\}/g)].map(([json]) => ({ file, json })),
 );
 
-test('each example of a request or of the parameter is valid', () => {
+test('every example of a request or a parameter value is valid', () => {
   expect(examples.length).toBeGreaterThan(5);
   for (const { file, json } of examples) {
-    // In the runbook's commands, the shell fills these in.
+    // The shell expands these variables in the runbook's commands.
     const filled = json
       .replace("'$counter'", '2')
       .replace("'$separated'", ',"separated":true')
       .replace(/'\$\w+'/g, 'cache.example.com');
     const example = JSON.parse(filled);
-    // An answer in the sample page: test/simulation/sample-page.test.ts compares it with a real one.
+    // An approval in the sample page, which test/simulation/sample-page.test.ts compares with a real one.
     if ('request' in example) continue;
     const schema = 'epoch' in example ? PublishedEndpoint : FailoverRequest;
     expect({ file, json, problems: schema.safeParse(example).error?.issues }).toMatchObject({ problems: undefined });
@@ -36,7 +36,10 @@ test('each example of a request or of the parameter is valid', () => {
 /** The reference is generated from the commands, and the changelog names options without their values. */
 const manual = pages.filter(({ file }) => !['docs/cli.md', 'CHANGELOG.md'].includes(file));
 
-/** Whole commands: lines of code, and inline code with an argument. Prose also names a command without its arguments. */
+/**
+ * Complete commands only: lines of code, and inline code with an argument. Prose may mention a command without its
+ * arguments.
+ */
 const commandLines = manual.flatMap(({ text }) =>
   [...text.replace(/\\\n/g, '').matchAll(/^ {4,}(?:npx )?(gdf .+?)(?: +#.*)?$|`(?:npx )?(gdf [\w-]+ [^`\n]+)`/gm)].map(
     ([, line, inline]) => line ?? inline ?? '',
@@ -56,7 +59,7 @@ interface State {
 
 const workflow = path.join(import.meta.dirname, '../../state-machines/failover.asl.json');
 const { States }: { States: Readonly<Record<string, State>> } = JSON.parse(readFileSync(workflow, 'utf8'));
-/** States that only a failure leads to, which the diagram leaves out. */
+/** States that are reached only after a failure. The diagram omits them. */
 const failures = ['AskForHelp', 'HelpFailed', 'Failed', 'ReadRefusal', 'RefuseRequest'];
 
 const drawnIn = (file: string): readonly string[] => {

@@ -11,10 +11,10 @@ import { pageOf } from './markdown.ts';
 
 type IsSame<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
 
-/** The compiler reports it here if `ConfigInput` is not exactly what the schema accepts. */
+/** Fails to compile if `ConfigInput` differs from the input type of the schema. */
 true satisfies IsSame<ConfigInput, z.input<typeof Config>>;
 
-test('docs/configuration.md is what `node script/write-configuration.ts` makes of the schemas and the comments', () => {
+test('docs/configuration.md matches the output of `node script/write-configuration.ts`', () => {
   const page = readFileSync(pageFile, 'utf8');
   expect(page).toBe(rewritten(page));
 });

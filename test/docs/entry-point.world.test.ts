@@ -13,16 +13,16 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 
-/** A user's password may have each of these except , " / and @. An AUTH token may have fewer. */
+/** A user's password can contain any of these except , " / and @. An AUTH token allows fewer. */
 const printable = Array.from({ length: 95 }, (_, index) => String.fromCharCode(32 + index));
 const passwords = [
   printable.join('').padEnd(128, 'x'),
   ...printable.filter((each) => /\W/.test(each)).map((each) => `${each}41-invented${each}${each}token${each}`),
 ];
 
-/** The name of the user and the database, as the server sees each client. */
+/** The user name and the database of each client, as reported by the server. */
 const loginsWith = async (url: string): Promise<readonly string[]> => {
-  // A URL that is broken may name another host.
+  // A malformed URL could point to another host.
   expect(URL.parse(url)?.host).toBe(`127.0.0.1:${server.port}`);
   const ioredis = new Redis(url, { retryStrategy: null }).on('error', () => {});
   const nodeRedis = createClient({ url, socket: { reconnectStrategy: false } }).on('error', () => {});
@@ -37,14 +37,14 @@ const loginsWith = async (url: string): Promise<readonly string[]> => {
 
 describe.each(['dash', 'bash'].filter((name) => pathOf(name)))('in %s', (name) => {
   const shell = pathOf(name);
-  /** The path is empty, because the image need have no other program. */
+  /** PATH is empty, because the image might not contain any other program. */
   const run = (env: Readonly<Record<string, string>>, command = [shell, '-c', 'printf %s "$REDIS_URL"']) =>
     spawnSync(shell, [...entryPoint.slice(1), ...command], { env: { PATH: '/none', ...env }, encoding: 'utf8' });
 
   test.each([
     ['an AUTH token', 'default', {}],
     ['a user', 'app:#%41', { REDIS_USER: 'app:#%41' }],
-  ])('the URL logs in with %s, whichever characters the password has', async (_, user, login) => {
+  ])('the URL authenticates with %s, whatever characters the password contains', async (_, user, login) => {
     for (const REDIS_PASSWORD of passwords) {
       await server.client.call('ACL', 'SETUSER', user, 'on', 'resetpass', `>${REDIS_PASSWORD}`, '~*', '+@all');
       const { stdout } = run({
@@ -60,19 +60,19 @@ describe.each(['dash', 'bash'].filter((name) => pathOf(name)))('in %s', (name) =
   test.each([
     [{}, 'rediss://a.example:6379'],
     [{ REDIS_DB: '2' }, 'rediss://a.example:6379/2'],
-    // Some clients decode nothing.
+    // Some clients do not decode the URL.
     [{ REDIS_USER: 'my-app', REDIS_PASSWORD: 'Plain-token_1' }, 'rediss://my-app:Plain-token_1@a.example:6379'],
     [{ REDIS_PASSWORD: 'é', LANG: 'C.UTF-8' }, 'rediss://:%C3%A9@a.example:6379'],
   ])('with %j, the URL is %s', (env, url) => {
     expect(run({ ...env, REDIS_URL: 'rediss://a.example:6379' }).stdout).toBe(url);
   });
 
-  test('the command replaces the shell, so it gets the signals of ECS, and its arguments are unchanged', () => {
+  test('the command replaces the shell, so it receives signals from ECS, and its arguments are unchanged', () => {
     const { stdout, pid } = run({ REDIS_URL: 'redis://a.example:1' }, [shell, '-c', 'echo "$$ $0"', 'two  words']);
     expect(stdout).toBe(`${pid} two  words\n`);
   });
 
-  test('without REDIS_URL, the task stops with the name of the variable', () => {
+  test("without REDIS_URL, the task exits and prints the variable's name", () => {
     expect(run({ REDIS_PASSWORD: 'secret' })).toMatchObject({
       stdout: '',
       stderr: expect.stringContaining('REDIS_URL'),

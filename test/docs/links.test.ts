@@ -5,7 +5,7 @@ import { anchorsOf, linksOf, pageOf, pages, rowsUnder } from './markdown.ts';
 
 const root = path.join(import.meta.dirname, '../..');
 
-test.each(pages.map((page) => [page.file, page] as const))('each link in %s has a target', (file, page) => {
+test.each(pages.map((page) => [page.file, page] as const))('every link in %s resolves', (file, page) => {
   const broken = linksOf(page).filter((target) => {
     const [to = '', anchor] = target.split('#');
     const found = to === '' ? file : path.join(path.dirname(file), decodeURIComponent(to));
@@ -15,13 +15,13 @@ test.each(pages.map((page) => [page.file, page] as const))('each link in %s has 
   expect(broken).toEqual([]);
 });
 
-test("the README's table of the manual leads to each page under docs/", () => {
+test('the README links to every page under docs/', () => {
   const listed = rowsUnder(pageOf('README.md'), 'The manual').join();
   const manual = pages.map(({ file }) => file).filter((file) => file.startsWith('docs/'));
   expect(manual.filter((file) => !listed.includes(`(${file})`))).toEqual([]);
 });
 
-test('each place in the manual that the code names exists', () => {
+test('every section of the manual that the code refers to exists', () => {
   const sources = globSync('{cli,functions,infra,report,sandbox}/**/*.ts', { cwd: root });
   const broken = sources.flatMap((source) =>
     [...readFileSync(path.join(root, source), 'utf8').matchAll(/\b(docs\/[\w-]+\.md)(?:#([\w-]+))?/g)]
@@ -34,7 +34,7 @@ test('each place in the manual that the code names exists', () => {
   expect(broken).toEqual([]);
 });
 
-test('each command that a page names exists', () => {
+test('every command that a page mentions exists', () => {
   const { scripts } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
   const measurements = readFileSync(path.join(root, 'bench/main.ts'), 'utf8');
   const commands: readonly [pattern: RegExp, exists: (name: string) => boolean][] = [

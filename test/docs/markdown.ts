@@ -56,7 +56,7 @@ export const codeUnder = ({ file, text }: Page, heading: string): readonly [stri
   return [first, ...others];
 };
 
-/** The cells of the table under a heading, without its head and without backticks. */
+/** The cells of the table under a heading, without the header row and without backticks. */
 export const rowsUnder = ({ prose }: Page, heading: string): readonly (readonly string[])[] =>
   [...sectionOf(prose, heading).matchAll(/^\|(.*)\|$/gm)]
     .slice(2)

@@ -11,12 +11,12 @@ import { codeUnder, pageOf, rowsUnder } from './markdown.ts';
 const page = pageOf('docs/monitoring.md');
 const firstColumn = (heading: string) => rowsUnder(page, heading).map(([name]) => name);
 
-test('the table of metrics has the names of the contract', () => {
+test('the metrics table lists the names in the contract', () => {
   const { namespace: _, dimension: __, ...names } = metrics;
   expect(firstColumn('Metrics').sort()).toEqual(Object.values(names).sort());
 });
 
-test('the table of events has the types that the functions send', () => {
+test('the events table lists the types that the functions send', () => {
   const sent = globSync(path.join(import.meta.dirname, '../../functions/**/*.ts')).flatMap((file) =>
     [...readFileSync(file, 'utf8').matchAll(/\bbus\.emit\((?:\{\s*type: '(.+?)')?/g)].map(
       ([, type]) => type ?? `a type in ${file} that is no literal`,
@@ -30,13 +30,13 @@ test.each([
   ['Game Day Closed', GameDayReport.shape.verdict],
   ['Backup Closed', BackupReport.shape.outcome],
   ['Restore Closed', RestoreReport.shape.outcome],
-])('it has each result of %s', (type, { options }) => {
+])('it lists every result of %s', (type, { options }) => {
   const row = rowsUnder(page, 'Events').find(([name]) => name === type);
   expect(new Set(row?.at(-1)?.split(', '))).toEqual(new Set(options));
 });
 
-test.each(rowsUnder(page, 'Three metrics for a board').map(([, name]) => name))(
-  'the queries for %s have its namespace and dimensions',
+test.each(rowsUnder(page, 'Metrics for your own dashboard').map(([, name]) => name))(
+  'the queries for %s use its namespace and dimensions',
   (name) => {
     const dimensions = rowsUnder(page, 'Metrics')
       .find(([each]) => each === name)?.[1]

@@ -47,7 +47,7 @@ test.each([
   expect([arn, arn.replace(/[^:]+$/, 'other')].map((each) => isAllowed(action, each))).toEqual([false, true]);
 });
 
-test('it leaves scaling and upgrades to the pipeline', () => {
+test('it still lets the pipeline scale and upgrade', () => {
   expect(isAllowed('ModifyGlobalReplicationGroup', group('ldgnf-sessions'))).toBe(true);
   expect(isAllowed('ModifyReplicationGroup', cluster('sessions-usw2'))).toBe(true);
 });

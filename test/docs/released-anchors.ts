@@ -1,6 +1,6 @@
 /**
- * The anchors of the released runbooks, by the commit of the release that brought them. Deployed pages and alarms link to
- * them, so none may ever leave this list.
+ * The anchors of the released runbooks, grouped by the release that added them. Deployed pages and alarms link to them,
+ * so never remove one from this list.
  */
 export const releasedAnchors: readonly string[] = [
   // b4ee79d

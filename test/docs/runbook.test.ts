@@ -22,11 +22,11 @@ import { releasedAnchors } from './released-anchors.ts';
 const runbook = pageOf('docs/runbook.md');
 const errors = Object.values(catalogue).map((Failure) => new Failure(''));
 
-test('docs/runbook.md is what `node script/write-runbook.ts` makes of the code', () => {
+test('docs/runbook.md matches the output of `node script/write-runbook.ts`', () => {
   expect(runbook.text).toBe(rewritten(runbook.text));
 });
 
-test('the generator replaces an edited line, and refuses a mark that is missing or has no source', () => {
+test('the generator replaces an edited line, and rejects a marker that is missing or has no source', () => {
   expect(rewritten('### NoBackup\n\nEdited.<!--what-->\nKept.\n')).toBe(
     '### NoBackup\n\nThere is no complete backup.<!--what-->\nKept.\n',
   );
@@ -44,7 +44,7 @@ const partsOf = (paragraphs: readonly string[]): Readonly<Record<string, string 
   return { happened: first?.startsWith('**') ? undefined : first, ...Object.fromEntries(labelled) };
 };
 
-/** The sections under a heading of the second level, by their own headings. */
+/** The sections under a level 2 heading, keyed by their own headings. */
 const sectionsUnder = (heading: string): ReadonlyMap<string, ReturnType<typeof partsOf>> => {
   const [, part = ''] = new RegExp(`^## ${heading}$(.*?)^## `, 'ms').exec(runbook.prose) ?? [];
   const sections = part.split(/^### /m).map((section) => section.split('\n\n'));
@@ -56,26 +56,32 @@ const failures = sectionsUnder('Failures');
 const sentence = expect.stringMatching(/^.{5,}/s);
 const explained = { happened: sentence, Do: sentence };
 
-test.each(guards)('the runbook says of the guard %s what happened, what to do, and when to override it', (guard) => {
-  const risk = appliesTo(guard, 'manual') && { 'Override only if': sentence };
-  expect(holds.get(guard)).toEqual({ ...explained, ...risk });
-});
+test.each(guards)(
+  'the section on the guard %s explains what happened, what to do, and when to override it',
+  (guard) => {
+    const risk = appliesTo(guard, 'manual') && { 'Override only if': sentence };
+    expect(holds.get(guard)).toEqual({ ...explained, ...risk });
+  },
+);
 
 test.each([...switchoverGuards, ...HoldName.options])(
-  'the runbook says of the hold %s what happened, and what to do',
+  'the section on the hold %s explains what happened and what to do',
   (name) => expect(holds.get(name)).toEqual(explained),
 );
 
-test.each(errors.map(({ name }) => name))('the runbook says of the error %s what happened, and what to do', (name) => {
-  expect(failures.get(name) ?? holds.get(name)).toEqual(explained);
-});
+test.each(errors.map(({ name }) => name))(
+  'the section on the error %s explains what happened and what to do',
+  (name) => {
+    expect(failures.get(name) ?? holds.get(name)).toEqual(explained);
+  },
+);
 
 test.each([...differences, ...sectionsUnder('Alarms')])(
-  'the runbook says of the problem or alarm %s what happened, and what to do',
+  'the section on the problem or alarm %s explains what happened and what to do',
   (_, section) => expect(section).toEqual(explained),
 );
 
-test('the runbook says of each finding about a restore what happened, and what to do', () => {
+test('the section on each restore finding explains what happened and what to do', () => {
   const wanted = Object.keys(rows.restoreFindings).map((name) => [name, explained]);
   expect(Object.fromEntries(sectionsUnder('Restore findings'))).toEqual(Object.fromEntries(wanted));
 });
@@ -145,14 +151,14 @@ test.each([
   [anotherError, failed('States.Timeout', undefined)],
   ...reasons.map((reason) => [reason, differs(reason)]),
   [anotherError, differs('ThrottlingException')],
-])('a page on %s links to its section', (name = '', body = '') => {
+])('a page about %s links to its section', (name = '', body = '') => {
   const [, link = ''] = /\nRunbook: docs\/runbook\.md#([\w-]+).*$/.exec(body) ?? [];
   expect(printed(runbookSection(name))).toBe(`docs/runbook.md#${link}`);
   expect([...anchorsOf(runbook)]).toContain(link);
 });
 
 test.each(errors.map(({ name, remedy }) => [name, remedy] as const))(
-  'the page on %s has the remedy, so the runbook need not repeat it',
+  'the page about %s includes the remedy, so the runbook does not need to repeat it',
   (name, remedy) => expect(failed(name, printed(remedy))).toContain(printed(remedy)),
 );
 
@@ -162,7 +168,7 @@ test('every anchor of a released runbook is still there', () => {
   expect(releasedAnchors.filter((anchor) => !anchors.has(anchor))).toEqual([]);
 });
 
-test('the first screen says how to see whether clients can write, to approve, to fail over and to break glass', () => {
+test('the first screen explains how to check whether clients can write, approve, fail over and break glass', () => {
   const screen = runbook.text.split('\n').slice(0, 24).join('\n');
   for (const way of ['gdf status', 'gdf approve', 'gdf failover', '(#break-glass)']) expect(screen).toContain(way);
 });

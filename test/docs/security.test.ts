@@ -8,7 +8,7 @@ import { codeUnder, pageOf } from './markdown.ts';
 const policyUnder = (heading: string) => JSON.parse(codeUnder(pageOf('SECURITY.md'), heading)[0]);
 
 // IAM accepts a Deny that matches nothing.
-test.each(['Three statements to add', 'Keep others from approving'])(
+test.each(['Three statements to add', 'Restrict who can approve'])(
   `the Deny under "%s" agrees with AWS's reference`,
   async (heading) => {
     const Properties = { PolicyDocument: policyUnder(heading) };
@@ -16,10 +16,10 @@ test.each(['Three statements to add', 'Keep others from approving'])(
   },
 );
 
-/** Whether a role that is allowed everything may still start a state machine. */
+/** Whether a role with full access can still start a state machine. */
 const mayStart = (role: string, machine: string): boolean => {
   const [iam, roleArn] = [createIam(), `arn:aws:iam::111122223333:role/${role}`];
-  const deny = policyUnder('Keep others from approving');
+  const deny = policyUnder('Restrict who can approve');
   iam.allow(roleArn, { ...deny, Statement: [{ Effect: 'Allow', Action: '*', Resource: '*' }, ...deny.Statement] });
   const resources = [`arn:aws:states:us-west-2:111122223333:stateMachine:${machine}`];
   const access = { action: 'states:StartExecution', resources, conditions: { 'aws:PrincipalArn': roleArn } };

@@ -9,7 +9,7 @@ import { play } from './run.ts';
 /* The manual shows the page of this outage, and works out its loss. */
 
 const lostAt = Date.parse('2026-11-23T08:10:05Z');
-const [annotated] = codeUnder(pageOf('docs/operations.md'), 'Read a request for approval');
+const [annotated] = codeUnder(pageOf('docs/operations.md'), 'Read an approval request');
 const sample = annotated.replace(/^(\(\d\)| {3}) /gm, '').trimEnd();
 
 let sent = '';
@@ -36,8 +36,8 @@ const withoutChance = (page: string): string =>
     .replace(/\d+(?= s\b| UTC)|(?<="lossBoundMs":|\dT)\d+/g, '…');
 
 test('the README quotes the beginning of that page', () => {
-  const [quote] = codeUnder(pageOf('README.md'), '3. Lose a Region, and approve the failover').filter((code) =>
-    code.startsWith('APPROVE?'),
+  const [quote] = codeUnder(pageOf('README.md'), '3. Simulate a Regional outage and approve the failover').filter(
+    (code) => code.startsWith('APPROVE?'),
   );
   expect(sample.replaceAll('\n\n', '\n')).toContain(quote);
 });
@@ -45,7 +45,7 @@ test('the README quotes the beginning of that page', () => {
 const marginOf = (page: string): number =>
   Number(/at most (\d+) s/.exec(page)?.[1]) - Number(/about (\d+) s/.exec(page)?.[1]);
 
-test('docs/operations.md shows the request for approval as it is sent', () => {
+test('docs/operations.md shows the approval request as it is sent', () => {
   expect(withoutChance(sent)).toBe(withoutChance(sample));
   expect(marginOf(sent)).toBe(marginOf(sample));
 });
