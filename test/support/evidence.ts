@@ -18,11 +18,30 @@ export const policy: Policy = {
   poll: 5,
 };
 
+/** The detail that the product reports for each source and verdict. */
+const details: Record<Confirmation['by'], Record<Confirmation['verdict'], string>> = {
+  ownReach: {
+    down: 'no response in time',
+    up: 'the published primary accepts writes',
+    unknown: 'this network has not reached the primary in the last day',
+  },
+  primaryApi: {
+    down: 'unreachable from us-west-2 and from eu-west-1 (witness)',
+    up: 'it is responding',
+    unknown: "this Region's API is not responding either",
+  },
+  clientView: {
+    down: 'checkout-errors in eu-west-1 is in ALARM',
+    up: 'checkout-errors in eu-west-1 is OK',
+    unknown: 'checkout-errors in eu-west-1 cannot be read',
+  },
+};
+
 export const confirmation = (
   by: Confirmation['by'],
   verdict: Confirmation['verdict'],
   outside = by !== 'ownReach',
-): Confirmation => ({ by, verdict, outside, detail: 'as the test says' });
+): Confirmation => ({ by, verdict, outside, detail: details[by][verdict] });
 
 /**
  * us-east-1 is lost, and every fact is exactly at its limit: two confirmations, one of them from outside; everything

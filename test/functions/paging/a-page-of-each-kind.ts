@@ -21,6 +21,7 @@ import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { testPage } from '../../../functions/paging/pages/test-page.ts';
 import { reconcileFailsPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
+import { remedyOf } from '../../../functions/shared/errors.ts';
 import { aGameDay } from '../../report/a-game-day.ts';
 import { configOf } from '../../simulation/assembly/shapes.ts';
 import { assessmentOf, nothingBeside } from '../../support/evidence.ts';
@@ -35,7 +36,7 @@ export const inOutage = { ...at, outage: instant(ago(120)), beside: nothingBesid
 const execution = arnOf('run-1');
 export const served: Availability = { state: 'served', detail: 'a test write succeeded on every shard in us-west-2' };
 const unserved: Availability = { state: 'unserved', detail: 'us-west-2 cannot reach us-east-1' };
-const unclear = assessmentOf({ dataArriving: { verdict: 'unknown', detail: 'no heartbeat can be read' } });
+const unclear = assessmentOf({ dataArriving: { verdict: 'unknown', detail: 'no heartbeat can be read on shard 0' } });
 
 /** The page as `pageOnce` sends it. */
 export const noted = (topic: Topic, page: Page): Page => ({
@@ -54,7 +55,7 @@ export const ended = (
     outcome: {
       ...at,
       outcome: 'lossy',
-      reason: 'every shard takes writes',
+      reason: 'us-west-2 is PRIMARY and every shard accepts writes',
       degraded: [],
       objections: [],
       closedAt: instant(now),
@@ -71,6 +72,12 @@ export const promoted = {
   rtoMs: 31_000,
   rpoBoundMs: 800,
 };
+export const switchedOver = {
+  ...promoted,
+  outcome: 'lossless',
+  reason: 'all writes that us-east-1 acknowledged have reached us-west-2',
+} as const;
+export const planned = { mode: 'switchover', trigger: 'planned', requestedBy: 'ada' } as const;
 
 const assessment = assessmentOf({ target: { faults: [], lossBoundMs: 1500, recoveryPoint: ago(130) } }, 'ask');
 const request = requestOf(withLossMargin(promotionProposed(datastore, assessment), { lossLimit: 30 }), {
@@ -84,8 +91,8 @@ export const question = questionPage(asking);
 const failure = {
   ...inOutage,
   execution,
-  error: { Error: 'PublicationFailed', Cause: '{"errorMessage":"throttled"}' },
-  remedy: 'Do this.',
+  error: { Error: 'SettingMissing', Cause: '{"errorMessage":"environment variable JOURNAL_TABLE is not set"}' },
+  remedy: remedyOf('SettingMissing'),
   state: {},
   intent: undefined,
   now: new Date(now),
@@ -106,7 +113,7 @@ export const restore = (outcome: RestoreReport['outcome'], parts: Partial<Restor
       replicationGroupId: 'catalog-usw2',
       keys: 1200,
       outcome,
-      reason: 'done',
+      reason: 'catalog was restored from catalog-202611230900',
       obstacles: [],
       notes: [],
       degraded: [],
@@ -126,7 +133,7 @@ export const differencesOver = problemsOverPage({ ...at, clients: served, about:
 /** Pages of every kind, as the functions send them. */
 export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page>>>> = {
   began: {
-    'an outage that began': noted(
+    'the start of an outage': noted(
       'began',
       beganPage({ ...inOutage, ...unclear, calledAt: instant(now), promotionSeconds: 300 }),
     ),
@@ -156,33 +163,34 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
   },
   question: {
-    'a question': noted('question', question),
-    'a question about a separation': noted(
+    'an approval request': noted('question', question),
+    'an approval request for a separation': noted(
       'question',
       questionPage({
         ...asking,
         request: { ...request, asked: { ...request.asked, action: 'separate' } },
-        detail: 'it is late',
+        detail:
+          'PromotionTimedOut: 301 s after the call: the primary is us-east-1, and the Global Datastore is modifying',
       }),
     ),
-    'a question that is still open': noted(
+    'a reminder of an open approval request': noted(
       'question',
       reminderPage({ ...inOutage, availability: unserved, question: request }),
     ),
   },
   failedOver: {
     'a failover': noted('over', ended(promoted)),
-    'a failover that Reconcile finished': finishedPage(
+    'a failover that Reconcile completed': finishedPage(
       { name: datastore, datastore: sessions, here: west, readAt: now },
       intent(2),
     ),
-    'the old primary that follows': followsPage({ ...inOutage, availability: served, old: east }),
+    'an old primary that has rejoined': followsPage({ ...inOutage, availability: served, old: east }),
   },
   degraded: {
-    'a failover that left something': noted(
+    'a failover that could not update DNS': noted(
       'over',
       ended(
-        { ...promoted, degraded: ['the DNS record was not changed: no answer in time'] },
+        { ...promoted, degraded: ['the DNS record was not changed: no response in time (States.Timeout)'] },
         {},
         {
           dns: { endpoint: endpointOf(west), record: { name: 'sessions.example.internal', state: 'elsewhere' } },
@@ -195,19 +203,34 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
   },
   switchedOver: {
-    'a switchover': noted(
+    'a switchover': noted('over', ended(switchedOver, planned)),
+  },
+  separated: {
+    'a separation': noted(
       'over',
-      ended({ ...promoted, outcome: 'lossless' }, { mode: 'switchover', trigger: 'planned' }),
+      ended({
+        ...promoted,
+        outcome: 'separated',
+        reason: 'us-west-2 left its Global Datastore and every shard accepts writes',
+      }),
     ),
   },
-  separated: { 'a separation': noted('over', ended({ ...promoted, outcome: 'separated' })) },
-  adopted: { 'a primary that was published': noted('over', ended({ outcome: 'adopted', epoch: promoted.epoch })) },
+  adopted: {
+    'an adopted primary': noted(
+      'over',
+      ended({
+        outcome: 'adopted',
+        epoch: promoted.epoch,
+        reason: 'us-west-2 was already the primary; it has been published and verified',
+      }),
+    ),
+  },
   held: {
-    'an outage that people must decide on': noted(
+    'an outage that needs an operator decision': noted(
       'held:DataUnknown',
       unservedPage({ ...inOutage, ...unclear, availability: unserved }),
     ),
-    'a promotion that is under way': noted(
+    'a promotion in progress': noted(
       'held:ChangeInProgress',
       unservedPage({
         ...inOutage,
@@ -218,36 +241,50 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
   },
   dryRun: {
     'a dry run': ended(
-      { outcome: 'planned', reason: 'would promote: all checks passed' },
+      {
+        outcome: 'planned',
+        reason: 'would promote: no data is arriving, the outage is confirmed, and all checks passed',
+      },
       { mode: 'dry-run', trigger: 'manual' },
     ),
   },
   failed: {
-    'a run that failed': noted('failed:PublicationFailed', helpPage(failure)),
-    'a Region in which Reconcile fails': reconcileFailsPage({
+    'a failed run': noted('failed:SettingMissing', helpPage(failure)),
+    'a Region where Reconcile is failing': reconcileFailsPage({
       beside: nothingBeside,
       ...at,
       ...assessment,
       situation: situationIn(assessment.evidence, unserved),
       settings: sessions,
-      failure: { since: inOutage.outage, reason: 'InternalServerError', detail: 'DynamoDB failed' },
+      failure: { since: inOutage.outage, reason: 'InternalServerError', detail: 'Internal server error' },
     }),
   },
   gameDay: {
     'a game day that passed': gameDay({}),
-    'a game day that failed': gameDay({ verdict: 'failed', reason: 'the primary is not at home', primary: west }),
+    'a game day that failed': gameDay({
+      verdict: 'failed',
+      reason: 'OutageInProgress: us-east-1 is not responding',
+      primary: west,
+    }),
   },
   restored: { 'a restore': noted('over', restore('restored', { endpoint })) },
-  ledTo: { 'clients that were moved': noted('over', restore('published', { endpoint })) },
-  restoring: { 'a restore that waits for people': restore('held', { reason: 'us-east-1 serves them' }) },
+  ledTo: {
+    'a cutover to an existing cluster': noted(
+      'over',
+      restore('published', { endpoint, reason: 'the parameter points to us-west-2' }),
+    ),
+  },
+  restoring: {
+    'a restore that needs an operator decision': restore('held', { reason: 'a test write to us-east-1 succeeded' }),
+  },
   backup: {
-    'a doubtful backup': backupPage(
+    'a suspect backup': backupPage(
       {
         cache: 'catalog',
         region: east,
         outcome: 'doubtful',
         backup: 'catalog-202611231200',
-        reason: 'it has 3 keys, but the last one had 1200',
+        reason: 'it has 3 keys, but catalog-202611221200 had 1200',
         removed: [],
         closedAt: instant(now),
       },
@@ -257,21 +294,31 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
   difference: {
     'a difference': differencePage(
       { ...at, availability: served },
-      { reason: 'RecordConflict', detail: 'it names another host' },
+      {
+        reason: 'RecordConflict',
+        detail:
+          'sessions.example.internal points to cache.example.org, which is not a known endpoint of this datastore',
+      },
     ),
-    'a parameter that does not follow': differencePage(
+    'a stale parameter': differencePage(
       { ...at, availability: { ...served, misled: [east] } },
-      { reason: 'NotFollowing', detail: 'the parameter in us-east-1 still points to us-east-1' },
+      { reason: 'NotFollowing', detail: 'the parameter in us-east-1 still points to us-east-1 (epoch 1 us-east-1)' },
     ),
-    'a warning': differencePage({ ...at, availability: served }, { reason: 'NotRedundant', detail: 'it has one node' }),
+    'a warning': differencePage(
+      { ...at, availability: served },
+      {
+        reason: 'NotRedundant',
+        detail: 'in us-west-2, shard 0001 has no replica. After a failover, losing one node would cause another outage',
+      },
+    ),
   },
   emptied: {
     'a flushed cache': emptiedPage({ ...at, availability: served, at: now, shards: ['0'], of: 1, isFlush: true }),
-    'an emptied cache': emptiedPage({ ...at, availability: served, at: now, shards: ['0'], of: 1 }),
+    'a cache that came back empty': emptiedPage({ ...at, availability: served, at: now, shards: ['0'], of: 1 }),
   },
   over: {
-    'an outage that is over': noted('over', overPage({ ...inOutage, availability: served, until: instant(now) })),
-    'an outage that ended under another primary, and left a difference': noted(
+    'a resolved outage': noted('over', overPage({ ...inOutage, availability: served, until: instant(now) })),
+    'a resolved outage with a new primary and an open difference': noted(
       'over',
       overPage({
         ...inOutage,
@@ -281,13 +328,10 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
         moved: { to: west, at: instant(ago(60)) },
       }),
     ),
-    'a run that failed after the outage was over': noted(
-      'over',
-      helpPage({ ...failure, servedSince: instant(ago(60)) }),
-    ),
-    'a difference that is over': differencesOver(['RecordConflict'], []),
+    'a run that failed after the outage ended': noted('over', helpPage({ ...failure, servedSince: instant(ago(60)) })),
+    'a resolved difference': differencesOver(['RecordConflict'], []),
   },
-  test: { 'a test': testPage({ deployment: unnamedDeployment, region: west, by: 'ada', now: new Date(now) }) },
+  test: { 'a test page': testPage({ deployment: unnamedDeployment, region: west, by: 'ada', now: new Date(now) }) },
 };
 
 export const allPages: readonly (readonly [string, Page])[] = Object.values(pagesByKind).flatMap(Object.entries);

@@ -79,18 +79,18 @@ test.each(examples)('%s', (_, page, deployed) => {
   expect(`${keys}${plain.Subject}\n\n${plain.Message}`).toMatchSnapshot();
 });
 
-test.each(examples.filter(([name]) => ['a question', 'a failover'].includes(name)))(
-  'the other forms of %s',
+test.each(examples.filter(([name]) => ['an approval request', 'a failover'].includes(name)))(
+  'the other formats of %s',
   (_, page) => {
     const { pager, chat } = formsOf(page);
     // The other keys that a page resolves get the same words.
     expect(pager[0]).toMatchSnapshot('for the pager');
-    expect(chat).toMatchSnapshot('for the chat');
+    expect(chat).toMatchSnapshot('for chat');
   },
 );
 
 test.each(examples)('%s leaves the verdict to its first line', (_, { summary = '', todo, facts }) => {
-  expect(summary).not.toMatch(/can(not)? write|accepts writes|served/);
+  expect(summary).not.toMatch(/can(not)? write|accept(s|ing) writes|served/);
   expect([todo, ...facts].map(printed).join()).not.toMatch(/nothing to do/i);
 });
 
@@ -108,9 +108,9 @@ test.each(examples)('%s can be read at once', (_, page, deployed) => {
   expect(prose.filter((line) => unreadable.test(line))).toEqual([]);
   expect(facts.filter((line) => line.length > 160)).toEqual([]);
   // A cause of a cause begins a sentence of its own.
-  expect(facts.filter((line) => /: [A-Z]\w+: /.test(line) && !/^(Overridden|Would stop|To fix)/.test(line))).toEqual(
-    [],
-  );
+  expect(
+    facts.filter((line) => /: [A-Z]\w+: /.test(line) && !/^(Overridden|Would block|Fix before)/.test(line)),
+  ).toEqual([]);
 });
 
 test('facts beyond the eighth follow the commands, and details stay together', () => {
@@ -118,8 +118,8 @@ test('facts beyond the eighth follow the commands, and details stay together', (
   const bodyOf = (facts: number, details: number) =>
     messageOf({ ...question, facts: lines('fact', facts), details: lines('detail', details) }).body;
   expect(bodyOf(6, 2)).toContain('fact 6\ndetail 1\ndetail 2\n\nTo approve');
-  expect(bodyOf(6, 3)).toMatch(/fact 6\n\nTo approve.*\nMore facts:\ndetail 1\n/s);
-  expect(bodyOf(9, 1)).toMatch(/fact 8\n\nTo approve.*\nMore facts:\nfact 9\ndetail 1\n/s);
+  expect(bodyOf(6, 3)).toMatch(/fact 6\n\nTo approve.*\nMore details:\ndetail 1\n/s);
+  expect(bodyOf(9, 1)).toMatch(/fact 8\n\nTo approve.*\nMore details:\nfact 9\ndetail 1\n/s);
 });
 
 test('no advice for an error or a finding has such words', () => {
@@ -172,6 +172,6 @@ test.each(['x', '€', '😀', '"', '@'])(
       expect(text).toMatch(/^\P{Cs}*… \(cut\)(\n```)?$/u);
     }
     expect(chat.content.nextSteps).toContain(`${runbook}#a-request-for-approval`);
-    expect(formsOf(saying(sign.repeat(300_000))).pager[0]?.AlarmDescription).toContain('resolves this incident');
+    expect(formsOf(saying(sign.repeat(300_000))).pager[0]?.AlarmDescription).toContain('will resolve this incident');
   },
 );

@@ -18,9 +18,11 @@ import {
   inOutage,
   noted,
   pagesByKind,
+  planned,
   promoted,
   question,
   served,
+  switchedOver,
 } from './a-page-of-each-kind.ts';
 
 const worker = { ...web, service: 'worker' };
@@ -44,8 +46,8 @@ const lost = assessmentOf();
 const alive = assessmentOf({ confirmations: [confirmation('ownReach', 'up'), confirmation('primaryApi', 'up')] });
 const failover = (parts = {}, assessment = lost): Page =>
   noted('over', ended({ ...promoted, ...parts }, {}, { state: { run: aRun(), assessment }, cooldownSeconds: 3600 }));
-const planned = { mode: 'switchover', trigger: 'planned' } as const;
-const switchover = ended({ ...promoted, outcome: 'lossless' }, planned, {
+
+const switchover = ended(switchedOver, planned, {
   state: { run: aRun(planned), assessment: alive },
 });
 
@@ -59,9 +61,16 @@ const subjectOf = (service: ServiceNote, noPathTo?: string): restarts.Subject =>
   ...{ cache: 'sessions', region: east, services: [listed], noPathTo },
   note: aNote({ hosts: { sessions: host }, services: { 'production/web': service } }),
 });
-const followed = { restart: aRestart({ state: 'follows' }) };
+const followed = { restart: aRestart({ state: 'follows', at: instant(now + 140_000) }) };
 const stuck = subjectOf(
-  { restart: aRestart({ stuck: { reason: 'Stalled', detail: 'no new task is healthy' } }) },
+  {
+    restart: aRestart({
+      stuck: {
+        reason: 'Stalled',
+        detail: 'the rollout did not finish within 15 minutes: new tasks: 0 of 2, old tasks: 2',
+      },
+    }),
+  },
   west,
 );
 const wouldFail = (name: string): string => `RestartWouldFail (production/${name})`;
@@ -93,36 +102,36 @@ const pick = (pages: Readonly<Record<string, Page>>): Page => Object.values(page
 
 /** Pages whose words depend on the configuration, on a game day, or on another open problem. */
 export const pagesWithCaveats: readonly (readonly [string, Page, Config])[] = [
-  ['with services: a question', question, withServices],
+  ['with services: an approval request', question, withServices],
   ['with services: a failover', failover(), withServices],
   [
-    'with services: a failover in a pause',
-    failover({ switchNote: 'off, by ada' }, assessmentOf({ automation: 'off' })),
+    'with services: a failover while automation is paused',
+    failover({ switchNote: 'by ada, maintenance' }, assessmentOf({ automation: 'off' })),
     withServices,
   ],
-  ['with services: an outage that is over', over, withServices],
-  ['with services: they follow', restarts.followPage(subjectOf(followed), [], []), withServices],
-  ['without a path: a failover from a lost Region', failover(), unpeered],
-  ['without a path: a switchover', switchover, unpeered],
-  ['without a path: a cache that is down', Object.values(pagesByKind.began)[1] as Page, unpeered],
-  ['without a path: a restore', pick(pagesByKind.restored), unpeered],
-  ['without a path: services that follow', restarts.followPage(subjectOf(followed, west), [], []), unpeered],
+  ['with services: a resolved outage', over, withServices],
+  ['with services: a completed restart', restarts.followPage(subjectOf(followed), [], []), withServices],
+  ['without a network path: a failover from a lost Region', failover(), unpeered],
+  ['without a network path: a switchover', switchover, unpeered],
+  ['without a network path: a cache that is down', Object.values(pagesByKind.began)[1] as Page, unpeered],
+  ['without a network path: a restore', pick(pagesByKind.restored), unpeered],
+  ['without a network path: a completed restart', restarts.followPage(subjectOf(followed, west), [], []), unpeered],
   ...restarts
     .problemsOf(stuck)
-    .map((each) => ['without a path: a stuck restart', restarts.problemPage(stuck, each), unpeered] as const),
-  ['grouped: a lost Region', regionDown, several],
-  ['grouped: its end', regionOverPage(pair, incident), several],
-  ['grouped: its return', regionBack, several],
-  ['in a game day: a question', { ...question, gameDay }, config],
-  ['in a game day: data arrives again', { ...over, gameDay }, config],
-  ['with another problem: a difference is over', differencesOver(['RecordConflict'], ['NotRedundant']), config],
+    .map((each) => ['without a network path: a stuck restart', restarts.problemPage(stuck, each), unpeered] as const),
+  ['grouped: a Region outage', regionDown, several],
+  ['grouped: a resolved Region outage', regionOverPage(pair, incident), several],
+  ['grouped: a Region that recovers after a cutover', regionBack, several],
+  ['during a game day: an approval request', { ...question, gameDay }, config],
+  ['during a game day: replication has resumed', { ...over, gameDay }, config],
+  ['with another problem: a resolved difference', differencesOver(['RecordConflict'], ['NotRedundant']), config],
   [
-    'with another problem: a service is corrected',
+    'with another problem: a fixed ECS service',
     restarts.overPage(subjectOf({}), [wouldFail('web')], [wouldFail('worker')]),
     withServices,
   ],
   [
-    'with another problem: a finding is over',
+    'with another problem: a resolved finding',
     findingsOverPage({ datastore: 'catalog', region: west }, ['RestoreWouldFail'], ['RestoreUntested']),
     config,
   ],
