@@ -29,13 +29,13 @@ const ofCatalog = (restore: readonly object[], change?: object) =>
 const { witness, datastores } = demo;
 
 test.each([
-  ['catalog-use1', 'another id than the one in replicationGroups'],
+  ['catalog-use1', 'a different id from the one in replicationGroups'],
   ['sessions-use1', 'an id that sessions does not use in us-east-1'],
-  ['carts-use1', 'an id that carts does not have'],
-  ['carts-use1-b', 'an id that carts does not have'],
+  ['carts-use1', 'an id that carts does not use'],
+  ['carts-use1-b', 'an id that carts does not use'],
   ['catalog-use1-ro', 'an id that differs from catalog-use1 by more than -ro'],
-  ['catalog--b', 'an id without two hyphens'],
-  ['catalog-', 'an id without two hyphens'],
+  ['catalog--b', 'an id without consecutive or trailing hyphens'],
+  ['catalog-', 'an id without consecutive or trailing hyphens'],
   ['c'.repeat(41), 'an id as ElastiCache shows it'],
 ])('the spare %s is refused: expected %s', (spare, expected) => {
   const backups = { catalog: cacheOf('catalog', [{ spare }]), carts: cacheOf('carts', [{ spare: 'carts-use1-b' }]) };
@@ -70,7 +70,7 @@ test('an IAM login needs a user group abroad, and at home only with a spare', ()
 test('home has scheduled tests only with a spare', () => {
   const testSchedule = 'cron(0 10 ? * WED#1 *)';
   expect(ofCatalog([{ testSchedule, spare: 'b' }])).toEqual([]);
-  expect(ofCatalog([{ testSchedule }])).toEqual([expect.stringContaining('unless home has a spare')]);
+  expect(ofCatalog([{ testSchedule }])).toEqual([expect.stringContaining('unless the home Region has a spare')]);
 });
 
 test.each<[string, object]>([
@@ -121,6 +121,6 @@ test('more caches than any stack has room for are refused by their count, in eac
   const others = ['us-west-2', 'eu-west-1'];
   expect(() => defineConfig(cheapCaches(84, others))).not.toThrow();
   expect(() => defineConfig(cheapCaches(85, others))).toThrow(
-    /^backups: expected no more with a cluster in us-east-1 than fit into its stack \(about 55\): put the others into a configuration with a name, got 85$/,
+    /^backups: expected no more caches in us-east-1 than fit in its stack \(about 55\): move the rest to a separate, named deployment, got 85$/,
   );
 });

@@ -33,7 +33,7 @@ const problemsOf = (input: unknown): readonly string[] => {
 };
 
 test.each([
-  [199, /gameDays\.outageLimit: expected at least 200, which is policy\.persistence and 180 s, got 199/],
+  [199, /gameDays\.outageLimit: expected at least 200, which is policy\.persistence plus 180 s, got 199/],
   [901, /gameDays\.outageLimit: expected .*900/],
 ])('an outageLimit of %d s is refused', (outageLimit, why) => {
   const sessions = { ...config.datastores.sessions, gameDays: { home: 'us-east-1', outageLimit } };
@@ -96,18 +96,18 @@ test.each<[what: string, line: string, input: unknown]>([
   ['a wrong choice', "expected 'auto' or 'approve' or 'observe' or 'off'", changed(policy({ automation: 'yes' }))],
   ['a wrong branch of a choice', 'sessions.dns: expected \'none\' or an object, got "no"', changed({ dns: 'no' })],
   ['a slip inside a branch', 'dns.record: expected a lower-case host name', changed(zoned('A.B'))],
-  ['a runbook that nobody can open', 'runbook: expected the address of a page', changed({}, { runbook: 'wiki#holds' })],
+  ['a runbook that nobody can open', 'runbook: expected a URL without #', changed({}, { runbook: 'wiki#holds' })],
   ['an invalid mail address', 'pageTo[0]: expected an e-mail address, got "me"', changed({}, { pageTo: ['me'] })],
   ['a name that AWS refuses', 'My_Data: expected a key', { ...config, datastores: { My_Data: sessions } }],
   ['no object at all', 'expected an object, got 7', 7],
   ['an unlisted Region', 'us-west-2: expected one of', changed({}, { regions: ['us-east-1', 'eu-west-3'] })],
-  ['a Region without members', 'which holds none', changed({}, { regions: [...config.regions, 'eu-central-1'] })],
+  ['a Region without members', 'which has none', changed({}, { regions: [...config.regions, 'eu-central-1'] })],
   ['a Region listed twice', 'got us-east-1 twice', changed({}, { regions: [...config.regions, 'us-east-1'] })],
   ['a witness among the members', 'witness: expected a Region without members', changed({}, { witness: 'us-west-2' })],
   ['a network left out', 'network: expected a network in each Region', changed({ network })],
   ['a single member', 'in 2 or 3 Regions, got 1', changed({ replicationGroups: { 'us-east-1': 'sessions-use1' } })],
   ['a preference without one', 'preference: expected each of', changed({ preference: ['us-west-2', 'us-west-2'] })],
-  ['a secret of another Region', 'secret.us-west-2: expected a secret kept in', changed(misplaced)],
+  ['a secret of another Region', 'secret.us-west-2: expected a secret stored in', changed(misplaced)],
   ['a secret left out', 'got none for us-west-2', changed(secrets({ 'us-east-1': arn('us-east-1') }))],
   ['IAM without TLS', 'access.tls: expected true', changed({ access: { tls: false, auth: { iam: { user: 'app' } } } })],
   ['a loss limit that is too low', 'at least 30 s', changed({ profile: 'fast', ...policy({ lossLimit: 29 }) })],
@@ -131,7 +131,7 @@ test.each<[what: string, line: string, input: unknown]>([
     'gameDays.schedule: expected cron(…)',
     changed({ gameDays: { home: 'us-east-1', schedule: 'rate(30 days)' } }),
   ],
-  ['two partitions', 'witness: expected a Region in the aws partition, like', changed({}, { witness: 'cn-north-1' })],
+  ['two partitions', 'witness: expected a Region in the partition aws, like', changed({}, { witness: 'cn-north-1' })],
   ['a partial secret ARN', 'expected the complete ARN', secretOf((region) => arn(region).replace('-AbCdEf', ''))],
   ['a truncated secret ARN', 'expected the complete ARN', secretOf((region) => `arn:aws:secretsmanager:${region}`)],
   ['a secret ARN with a JSON key', 'expected the complete ARN', secretOf((region) => `${arn(region)}:password::`)],
@@ -252,7 +252,7 @@ test('with the longest datastore name, every derived name stays within the limit
 test('more datastores than can fit into a stack are refused before any synthesis', () => {
   expect(() => manyDatastores(40)).not.toThrow();
   expect(() => manyDatastores(41)).toThrow(
-    /^datastores: expected no more with a member in us-east-1 than fit .* got 41$/m,
+    /^datastores: expected no more datastores in us-east-1 than fit .* got 41$/m,
   );
 });
 
@@ -265,7 +265,7 @@ const dnsWith = (change: object) => ({
 const takeover = (change: object): unknown => changed({ dns: dnsWith(change) });
 
 test.each<[what: string, line: string, input: unknown]>([
-  ['the name of the record', 'name: expected another name', takeover({ name: 'sessions.example.internal' })],
+  ['the name of the record', 'name: expected a different name', takeover({ name: 'sessions.example.internal' })],
   ['the name of another cache', 'name: expected a name that catalog', takeover({ name: 'catalog.example.internal' })],
   ['a name in another zone', 'name: expected a name in the hosted zone', takeover({ name: 'ha.example.com' })],
   ['a name without room for its canary', 'name: expected at most 245', takeover({ name: record(63) })],

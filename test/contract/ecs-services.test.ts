@@ -23,9 +23,9 @@ test('a service that two caches list is one service', () => {
 });
 
 test.each<[string, unknown, object?]>([
-  ['sessions.ecsServices.eu-west-1: expected a Region of replicationGroups', { 'eu-west-1': [web] }],
-  ['catalog.ecsServices.eu-west-1: expected a Region of', undefined, { ecsServices: { 'eu-west-1': [web] } }],
-  ['sessions.ecsServices: expected lists by Region', [web]],
+  ['sessions.ecsServices.eu-west-1: expected a Region listed in replicationGroups', { 'eu-west-1': [web] }],
+  ['catalog.ecsServices.eu-west-1: expected a Region listed in', undefined, { ecsServices: { 'eu-west-1': [web] } }],
+  ['sessions.ecsServices: expected lists keyed by Region', [web]],
   ['us-west-2[1]: expected each service once', { 'us-west-2': [web, web] }],
   [
     '[0].cluster: expected the name of an ECS cluster, not its ARN',

@@ -40,8 +40,8 @@ const problemsOf = (backups: object): readonly string[] => {
 
 test.each([
   ['a replication group with the longest id', group(ids('g'.repeat(40)))],
-  ['a lone node with the longest id', node(ids('n'.repeat(50)))],
-  ['a lone node with a password', node(password)],
+  ['a standalone node with the longest id', node(ids('n'.repeat(50)))],
+  ['a standalone node with a password', node(password)],
   ['a serverless cache without a login', serverless()],
   ['a serverless cache that names its cluster mode', serverless({ clusterMode: true })],
   ['a serverless cache with a password', withUsers(password)],
@@ -59,15 +59,18 @@ test.each([
   ["kind: expected 'node' or nothing", node({ kind: 'serverless', access: { tls: false } })],
   ['access.tls: expected true', serverless({ access: { tls: false } })],
   ['clusterMode: expected nothing, because a serverless cache', serverless({ clusterMode: false })],
-  ['clusterMode: expected nothing, because a lone node', node({ clusterMode: true })],
+  ['clusterMode: expected nothing, because a standalone node', node({ clusterMode: true })],
   [`${atHome}.subnets[0]: expected the id of a subnet`, serverless({}, { subnets: ['FILL IN'] })],
-  [`${atHome}.subnets: expected the ids`, serverless({}, { subnets: undefined })],
+  [`${atHome}.subnets: expected the subnet ids`, serverless({}, { subnets: undefined })],
   [`${atHome}.subnetGroup: expected only subnets`, serverless({}, { ...inGroup, subnets: undefined })],
   [`${atHome}.nodeType: expected nothing`, serverless({}, { nodeType: 'cache.t4g.micro' })],
   [`${atHome}.parameterGroup: expected nothing`, serverless({}, { parameterGroup: 'tuned' })],
-  [`${atHome}.userGroups: expected the user group of the login`, withUsers(password, noUsers)],
-  [`${atHome}.userGroups: expected the user group of the`, withUsers(iam, noUsers)],
-  [`${atHome}.userGroups: expected the user group that holds`, withUsers(iam, { ...noUsers, spare: 'carts-b' })],
+  [`${atHome}.userGroups: expected the user group that contains the cache user`, withUsers(password, noUsers)],
+  [`${atHome}.userGroups: expected the user group that contains the`, withUsers(iam, noUsers)],
+  [
+    `${atHome}.userGroups: expected the user group that contains the IAM user`,
+    withUsers(iam, { ...noUsers, spare: 'carts-b' }),
+  ],
   [`${atHome}.subnets: expected only a subnetGroup`, group({}, inSubnets)],
   [`${atHome}.subnetGroup: expected the name`, node({}, { subnetGroup: undefined })],
   [`replicationGroups.${home}: expected an id of up to 40 characters, unless kind`, group(ids('g'.repeat(41)))],
@@ -84,6 +87,6 @@ test.each([
 test('caches of different kinds share an id only in different Regions', () => {
   expect(problemsOf({ carts: serverless(ids('a', 'b')), shop: group(ids('b', 'a')) })).toEqual([]);
   expect(problemsOf({ carts: serverless(ids('a', 'b')), shop: group(ids('a')) })).toEqual([
-    expect.stringContaining(`carts.replicationGroups.${home}: expected an id that shop does not have`),
+    expect.stringContaining(`carts.replicationGroups.${home}: expected an id that shop does not use`),
   ]);
 });

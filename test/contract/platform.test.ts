@@ -16,16 +16,19 @@ test.each([
 
 test.each<[string, object]>([
   ['tags: expected at most 50 tags', { tags: tagsOf(51) }],
-  ['tags: expected keys that differ in more than case', { tags: { team: 'a', Team: 'b' } }],
-  ['tags.AWS:team: expected a key that is free of the prefix aws:', { tags: { 'AWS:team': 'a' } }],
-  ['tags.a,b: expected a key that is text of letters, digits', { tags: { 'a,b': 'a' } }],
+  ['tags: expected keys that are unique regardless of case', { tags: { team: 'a', Team: 'b' } }],
+  ['tags.AWS:team: expected a key that is not prefixed with aws:', { tags: { 'AWS:team': 'a' } }],
+  ['tags.a,b: expected a key that is text containing only letters, digits', { tags: { 'a,b': 'a' } }],
   ['expected a key that is at most 128 characters', { tags: { ['k'.repeat(129)]: 'a' } }],
-  ['tags.team: expected text of letters, digits', { tags: { team: 'R&D' } }],
+  ['tags.team: expected text containing only letters, digits', { tags: { team: 'R&D' } }],
   ['tags.team: expected at least 1 characters', { tags: { team: '' } }],
   ['tags.team: expected at most 256 characters', { tags: { team: 'v'.repeat(257) } }],
   ['tags.team: expected text, got 42', { tags: { team: 42 } }],
-  ['permissionsBoundary: expected what follows policy/', { permissionsBoundary: 'arn:aws:iam::111122223333:policy/B' }],
-  ['logRetention: expected a number of days that CloudWatch Logs offers (1, 3, 5, 7, 14,', { logRetention: 10 }],
+  [
+    'permissionsBoundary: expected the part after policy/',
+    { permissionsBoundary: 'arn:aws:iam::111122223333:policy/B' },
+  ],
+  ['logRetention: expected a number of days that CloudWatch Logs supports (1, 3, 5, 7, 14,', { logRetention: 10 }],
 ])('what AWS would refuse is named: %s', (line, setting) => {
   expect(() => defineConfig({ ...demo, ...setting })).toThrow(line);
 });

@@ -65,7 +65,9 @@ test.each([
 
 test.each(['cache--east', 'cache-'])('no cluster can have the id %s', (id) => {
   for (const path of caches.map((cache) => `${cache}.replicationGroups.us-east-1`))
-    expect(problemsWith(path, id)).toEqual([expect.stringContaining(`${path}: expected an id without two hyphens`)]);
+    expect(problemsWith(path, id)).toEqual([
+      expect.stringContaining(`${path}: expected an id without consecutive or trailing hyphens`),
+    ]);
 });
 
 const [pem = '', other] = rootCertificates;
@@ -86,6 +88,6 @@ test.each([
 ])('ca may not be %s', (_, ca, got) => {
   for (const cache of caches)
     expect(problemsWith(`${cache}.access`, { tls: true, ca })).toEqual([
-      expect.stringMatching(`^${cache}.access.ca: expected a certificate as PEM text.*, got ${got}$`),
+      expect.stringMatching(`^${cache}.access.ca: expected a certificate in PEM format.*, got ${got}$`),
     ]);
 });

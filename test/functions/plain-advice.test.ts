@@ -9,7 +9,7 @@ const workflows = 'failover|failover-approval|game-day|backup|restore';
 const forms = {
   gdf: new RegExp(`(?<![\\w/.-])gdf (--|\\$|(${gdfVerbs.join('|')})\\b)`),
   aws: /(?<![\w/.-])aws (--|\$|[a-z0-9]+ [a-z$]\S* )/,
-  machineName: new RegExp(`(state machine|execution of|run of) "(${workflows}|\\$\\{(?!machineName\\())`),
+  machineName: new RegExp(`(state machine|(execution|run) of( the)?) "(${workflows}|\\$\\{(?!machineName\\())`),
   stackName: /(cdk deploy "?|stack )failover-/,
   switchName: /\/failover\/\S+\/(switch|acknowledged)\b/,
   runbookSection: /(runbook\.md|\$\{runbookPath\})#/,
@@ -45,6 +45,7 @@ test.each([
   ['aws', `aws s3api \${verb}-object --region us-west-2`],
   ['machineName', 'Start the state machine "backup".'],
   ['machineName', `Start an execution of "\${names.restore}".`],
+  ['machineName', 'Start an execution of the "restore" state machine.'],
   ['stackName', 'Run npx cdk deploy "failover-*".'],
   ['switchName', `Delete /failover/\${name}/switch.`],
   ['runbookSection', 'See docs/runbook.md#holds.'],

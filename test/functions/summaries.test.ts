@@ -21,16 +21,16 @@ const ofRestore = (report: Partial<RestoreReport>): string =>
 const ofGameDay = (report: Partial<GameDayReport>): string => gameDaySummary({ ...ended, ...report } as GameDayReport);
 
 test.each([
-  [ofRun({}, publishing({ primary: 'a.example' })), 'sessions at a.example:6379, and writes may be lost.'],
+  [ofRun({}, publishing({ primary: 'a.example' })), 'sessions at a.example:6379, but writes may have been lost.'],
   [ofRun({ outcome: 'lossless' }, publishing({ configuration: 'c.example' })), 'c.example:6379, and no ack'],
   [ofRun({ degraded: ['DNS'] }), 'what did not work.'],
-  [ofRun({ outcome: 'held', heldBy: 'Unanswered' }), 'stopped (Unanswered), and changed nothing.'],
+  [ofRun({ outcome: 'held', heldBy: 'Unanswered' }), 'stopped (Unanswered) without changing anything.'],
   [ofRun({ outcome: 'planned', objections: [{ guard: 'CoolingDown', reason: 'r' }] }), 'would stop (CoolingDown).'],
   [ofRun({ outcome: 'planned' }, { assessment: assessmentOf() }), 'would make us-west-2 the primary.'],
   [backupSummary({ cache: 'catalog', region: west, outcome: 'skipped' } as BackupReport), 'No backup'],
   [ofRestore({ outcome: 'restored', endpoint: 'a.example', degraded: ['DNS'] }), "a.example; 'degraded'"],
   [ofRestore({ outcome: 'planned', obstacles: ['no backup'] }), 'would stop or fail.'],
-  [ofRestore({ outcome: 'planned', findings: [{ reason: 'RestoreDiffers' }] as never }), 'begin with a warning.'],
+  [ofRestore({ outcome: 'planned', findings: [{ reason: 'RestoreDiffers' }] as never }), 'begins with a warning.'],
   [ofGameDay({ verdict: 'failed', primary: west }), 'did not pass, and the primary is in us-west-2.'],
   [ofGameDay({ verdict: 'failed' }), 'did not pass.'],
 ])('one sentence says what happened: %s', (summary, words) => {

@@ -57,7 +57,7 @@ test('a long word leaves room for what is wrong with it', () => {
     refusalOf(() => checkGuards([long])),
     ...repeatedKeys(`{"${long}": 1, "${long}": 2}`, { isJson: true }),
   ];
-  expect(lines.map((line) => /expected|choose from|written twice/.test(String(line).slice(0, 300)))).toEqual([
+  expect(lines.map((line) => /expected|choose from|appears twice/.test(String(line).slice(0, 300)))).toEqual([
     true,
     true,
     true,

@@ -155,7 +155,7 @@ test('an item with an unknown member is readable, and one with an unknown value 
 test('an item with an attribute type that the journal never writes is unreadable', () => {
   const value = { a: 'text', b: 1, c: [true, null], d: { e: 0 } };
   expect(fromItem(toItem(value))).toEqual(value);
-  expect(() => fromItem({ data: { B: new Uint8Array([1]) } })).toThrow('an attribute that we never write');
+  expect(() => fromItem({ data: { B: new Uint8Array([1]) } })).toThrow('an attribute of an unexpected type');
 });
 
 test('without the name of its table, the journal fails as SettingMissing', () => {

@@ -167,7 +167,7 @@ test.each([
 
 test.each(['GREEN', 'ok', 5])('the unknown alarm state %s is refused', (StateValue) => {
   const alarm = { AlarmName: 'a', StateValue } as Parameters<typeof metricView>[0];
-  expect(() => metricView(alarm, [])).toThrow('an alarm state that is none');
+  expect(() => metricView(alarm, [])).toThrow('an unknown alarm state');
 });
 
 const refusesTheType = () => {

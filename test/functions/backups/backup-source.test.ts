@@ -55,7 +55,7 @@ test('a secondary that gets no data is not backed up, and people are paged', asy
   const { reason } = await closeBackup(ports, settings)({ state: { backup }, execution: 'arn' });
   expect([backup.source, reason, pages]).toEqual([
     undefined,
-    expect.stringContaining('old data'),
+    expect.stringContaining('stale data'),
     ['BACKUP: catalog in us-east-1: failed'],
   ]);
 });
@@ -96,5 +96,5 @@ test('a cache is backed up where the highest believed epoch leads its clients', 
   expect(regionOfClients([], { home })).toBe(home);
   expect(regionOfClients(confirmed, inDns(0))).toBe('us-east-1');
   expect(regionOfClients(confirmed, inDns(2))).toBe('us-west-2');
-  expect(() => regionOfClients([aDoubt], { home })).toThrow('not known');
+  expect(() => regionOfClients([aDoubt], { home })).toThrow('cannot determine');
 });

@@ -77,7 +77,7 @@ test.each([
 });
 
 test.each([
-  ['would run Valkey 8.0 like its backup, and the cache runs Redis OSS 7.1', manifest, { runs: redis }],
+  ['would run Valkey 8.0 like its backup, but the cache runs Redis OSS 7.1', manifest, { runs: redis }],
   ['^$', manifest, { runs: valkey, cluster: false }],
   ['cluster mode disabled like its backup', manifest, { cluster: true }],
   ['cluster mode enabled like its backup', { ...manifest, cluster: true }, { cluster: false }],
@@ -96,7 +96,7 @@ const other: Finding = { ...unfit, subject: 'kmsKey' };
 test('a parameter group of the old engine is paged at once, but stops no restore before the next backup', () => {
   const findings = [...afterUpgrade([unfit, other], { from: redis, to: valkey, withoutUpgrade: [other] })];
   expect(findings[0]?.detail).toMatch(
-    /upgraded to Valkey 8.2. It is for redis7. So a restore goes back to Redis OSS 7.1/,
+    /upgraded to Valkey 8.2. It is for redis7. A restore therefore falls back to Redis OSS 7.1/,
   );
   expect(findings.map(({ reason }) => reason)).toEqual(['RestoreWouldFail', 'RestoreWouldFail']);
   expect(findings.map(beforeNextBackup).map(({ reason }) => reason)).toEqual(['RestoreDiffers', 'RestoreWouldFail']);
@@ -128,5 +128,5 @@ test.each<[string, Partial<RestoreFacts>, boolean]>([
   ['the group in its place', { isIdOfNode: true, cluster: { status: 'available', backup: 'b' }, isUsed: true }, false],
   ['a replication group', {}, false],
 ])('a restore under the id of %s says whether the host changes', (_, facts, isSaid) => {
-  expect(/has another host/.test(notesOf(facts))).toBe(isSaid);
+  expect(/has a different host/.test(notesOf(facts))).toBe(isSaid);
 });

@@ -32,8 +32,8 @@ const leadingTo = (region: string) =>
 
 test.each([
   ['leads elsewhere', 'Delete it', leadingTo(home)],
-  ['leads to it', 'Clients may use it', leadingTo(away)],
-  ['cannot be read', 'Clients may use it', denied],
+  ['leads to it', 'Clients may already be using it', leadingTo(away)],
+  ['cannot be read', 'Clients may already be using it', denied],
 ])('if a restored cluster lacks keys and the parameter %s, people read: %s', async (_, words, parameter) => {
   const parameters = { read: async () => parameter };
   await expect(check({ isTest: false, keys: 0 }, { parameters })).rejects.toThrow(words);

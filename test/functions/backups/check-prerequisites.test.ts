@@ -34,11 +34,11 @@ test.each<[string, Partial<Readings>, Partial<Planned>?]>([
   ['secret in us-west-2 cannot be used', { login: { ...denied, code: 'ResourceNotFoundException' } }],
   ['secret in us-west-2 cannot be used', { login: { ...denied, outcome: 'unknown', code: 'SettingMissing' } }],
   ['only with TLS', {}, { access: { tls: false, auth: 'none' } }],
-  ['names the user app, but .* no user group', { login: answered({ username: 'app', password }) }],
+  ['specifies the user app, but .* no user group', { login: answered({ username: 'app', password }) }],
   ['cache has the user group old', {}, { manifest: { ...manifest, settings: { userGroup: 'old' } } }],
   ['16 to 128 characters', { login: answered({ password: 'short' }) }],
-  ['a character that ElastiCache refuses', { login: answered({ password: `${password}@` }) }],
-  ['a character that ElastiCache refuses', { login: answered({ password: `${password}\n` }) }],
+  ['a character that ElastiCache rejects', { login: answered({ password: `${password}@` }) }],
+  ['a character that ElastiCache rejects', { login: answered({ password: `${password}\n` }) }],
   ['warmUp function fill does not exist', { warmUp: answered(false) }, { settings: { ...settings, warmUp: 'fill' } }],
   ['no subnet group caches', { subnetGroup: absent }],
   ['one Availability Zone', oneZone],
@@ -50,7 +50,7 @@ test.each<[string, Partial<Readings>, Partial<Planned>?]>([
   ['no parameter group own', { parameterGroup: absent }],
   ['is for redis7, but the restored cluster needs valkey8', { parameterGroup: answered('redis7') }],
   ['no KMS key', { kmsKey: absent }],
-  ['state PendingDeletion', { kmsKey: answered('PendingDeletion') }],
+  ['PendingDeletion state', { kmsKey: answered('PendingDeletion') }],
 ])('a restore would fail: %s', (words, ...facts) => {
   expect(found(...facts)).toEqual([expect.stringMatching(new RegExp(`^RestoreWouldFail: .*${words}`))]);
 });
@@ -79,7 +79,7 @@ test.each(Object.keys(well))('a denied read of %s is only not checked', (subject
 
 test('a character on which the documents of AWS disagree only warns', () => {
   const login = answered({ password: `${password}_` });
-  expect(found({ login })).toEqual([expect.stringMatching(/^NotChecked: ElastiCache may refuse/)]);
+  expect(found({ login })).toEqual([expect.stringMatching(/^NotChecked: ElastiCache may reject/)]);
 });
 
 test('only a refused password makes a secret stale', () => {

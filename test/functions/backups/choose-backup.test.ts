@@ -54,12 +54,12 @@ test('the newest complete backup without a doubt is restored, or the one that pe
   const all = [monday, small, half, tuesday];
   expect(chooseBackup(all, undefined)).toBe(tuesday);
   expect(chooseBackup(all, 'monday-4')).toBe(small);
-  expect(chooseBackup(all, 'monday-3')).toEqual({ none: 'monday-3 lacks monday-3-0001.rdb' });
+  expect(chooseBackup(all, 'monday-3')).toEqual({ none: 'monday-3 is missing monday-3-0001.rdb' });
   expect(chooseBackup(all, 'friday')).toEqual({
     none: 'there is no backup friday in this Region; available backups: monday-1, monday-2, monday-3, monday-4',
   });
   expect(whyNoNewer(all, tuesday)).toBe(
-    'monday-4 is suspect: it has 1 keys (its data is from 2026-12-22 00:00:00 UTC); monday-3 lacks monday-3-0001.rdb',
+    'monday-4 is suspect: it has 1 keys (its data is from 2026-12-22 00:00:00 UTC); monday-3 is missing monday-3-0001.rdb',
   );
   expect(chooseBackup([], undefined)).toEqual({ none: 'there is no complete backup in this Region' });
 });

@@ -27,5 +27,5 @@ test.each([
   const close = closeBackup(ports as never, { config: { ...config, backups: { catalog: serverless } }, region: home });
   const state = { backup: { cache: 'catalog', name: manifest.backup }, error: { Error: name } };
   const { reason } = await close({ state, execution } as never);
-  expect([removed.length === 0, /it is kept, and AWS bills it/.test(reason)]).toEqual([isKept, isKept]);
+  expect([removed.length === 0, /it is kept and incurs charges/.test(reason)]).toEqual([isKept, isKept]);
 });

@@ -14,5 +14,5 @@ test.each([
   const close = closeRestore(it.ports as never, it.settings);
   const execution = `arn:aws:states:${region}:${config.account}:execution:restore:one`;
   await close({ state: { ...request, error: { Error: 'Sandbox.Timedout' } }, execution } as never);
-  expect(it.pages.map((page) => /names no such path/.test(JSON.stringify(page)))).toEqual([warns]);
+  expect(it.pages.map((page) => /does not declare one \(reachesOthers\)/.test(JSON.stringify(page)))).toEqual([warns]);
 });

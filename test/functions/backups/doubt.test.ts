@@ -105,7 +105,7 @@ test.each([
 test('in an outage, people must accept a cluster that is much older than a backup', () => {
   const risk = (hours: number, from = counted(away)) =>
     whyRisky({ from, to: counted(home, 10), backup: manifest, origin: undefined, dataFrom: hoursAgo(hours) });
-  expect(risk(27)).toMatch(/since 2026-12-21 00:00:00 UTC.* until 2026-12-22 00:00:00 UTC/);
+  expect(risk(27)).toMatch(/since 2026-12-21 00:00:00 UTC.* up to 2026-12-22 00:00:00 UTC/);
   expect([risk(3.5), risk(27, counted(away, 10))]).toEqual([undefined, undefined]);
   expect(ageLine('old', hoursAgo(27))).toContain('since 2026-12-21 00:00:00 UTC');
 });

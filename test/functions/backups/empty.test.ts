@@ -43,7 +43,7 @@ test('an empty cluster gets the settings of the newest manifest, even a suspect 
 });
 
 test.each<[string, Partial<RestoreFacts>]>([
-  ['^there is no backup here', { found: [] }],
+  ['^there is no backup in this Region', { found: [] }],
   ['^a copy of the datastore sessions', { copyOf: 'sessions' }],
   ['^a restore from a backup is in progress', { run: aRun }],
   ['^$', { run: { ...aRun, asked: { existing: true } } }],
@@ -94,7 +94,7 @@ test.each([emptyRun(), emptyRun({ empty: undefined, existing: true, accept: true
     const restores = UsedRestores.parse([afterMove({ shards: [] }, { restore, now }).restored]);
     const [old, later] = [backupOf('old', 60_000), backupOf('later', -60_000)];
     const found = doubtingPassedOver([old, later], restores);
-    expect(found[0]?.manifest?.doubt).toMatch(/^clients got an empty cache on/);
+    expect(found[0]?.manifest?.doubt).toMatch(/^clients were moved to an empty cache on/);
     expect([newestBackup(found.slice(0, 1)), newestBackup(found)?.name]).toEqual([undefined, 'later']);
   },
 );
@@ -114,7 +114,7 @@ test('until an empty cache has a good backup, a request that names none starts e
   const others = [{ backup: 'old' }, { empty: true }, { existing: true }, { test: true }].map((each) => sinceOf(each));
   expect([...others, sinceOf({}, [...found]), sinceOf({}, [suspect])].filter(Boolean)).toEqual([]);
   const { notes, obstacles } = planned({ emptySince: ago(0), run: aRun });
-  expect([notes[1], obstacles]).toEqual([expect.stringMatching(/^Clients got an empty cache on/), []]);
+  expect([notes[1], obstacles]).toEqual([expect.stringMatching(/^Clients were moved to an empty cache on/), []]);
 });
 
 test('the way back to the old keys is a risk', () => {
@@ -126,8 +126,8 @@ test('a run fails if its cluster is of the other kind', () => {
   const judged = (run: Restoration, backup: string) => () =>
     judgeCluster(run, { found: { status: 'available', backup }, real: undefined });
   expect(judged(emptyRun(), 'nothing')()).toBeUndefined();
-  expect(judged(emptyRun(), 'good')).toThrow('was made from good, not without data');
-  expect(judged(aRestoration(), 'nothing')).toThrow('was made without data, not from catalog-');
+  expect(judged(emptyRun(), 'good')).toThrow('was created from good, not without data');
+  expect(judged(aRestoration(), 'nothing')).toThrow('was created without data, not from catalog-');
   expect([{ backup: 'nothing' }, { backup: 'good' }, undefined].map(askedFor)).toEqual([{ empty: true }, {}, {}]);
 });
 
@@ -161,13 +161,13 @@ test.each<[string, RestoreState]>([
 test('the page of an empty cluster without clients offers a move that does not stop', () => {
   const restore = emptyRun({ servedBy: home, ...inUse('served'), notes: [...planned({}).notes] });
   const { requests } = pageOf({ restore, published: { held: 'it takes writes', degraded: [] } });
-  const why = expect.stringMatching(/without all their keys/);
+  const why = expect.stringMatching(/lose all their keys/);
   expect(requests).toMatchObject([{ why, input: { existing: true, accept: true } }]);
 });
 
 test('the summary says that the cache has no data', () => {
   const report = restoreReport({ restore: emptyRun() }, ago(0));
   expect(restoreSummary({ ...report, outcome: 'restored' })).toMatch(
-    /^catalog can be restored only in us-west-2 without data,/,
+    /^catalog was restored in us-west-2 without data,/,
   );
 });

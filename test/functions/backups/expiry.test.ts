@@ -60,12 +60,12 @@ test.each<[string, Contents, ageMs: number, atMost: number | undefined]>([
 
 test('a share is rounded up, and none is given if the bound excludes no key', () => {
   const texts = [1, 999, 1000].map((atMost) => boundText({ keys: 1000, atMost }));
-  expect(texts).toEqual(['at most 1 key of 1000 (1 %)', 'at most 999 keys of 1000 (100 %)', 'at most 1000 keys']);
+  expect(texts).toEqual(['at most 1 of 1000 keys (1 %)', 'at most 999 of 1000 keys (100 %)', 'at most 1000 keys']);
 });
 
 test.each<[string, Contents | undefined, every: string, isCopy: boolean, RegExp]>([
-  ['short sessions', sessions(30 * minuteMs), '1d', false, /at most 42 keys of 2000 \(3 %\).*Global Datastore.*cold/],
-  ['those of a Global Datastore', sessions(30 * minuteMs), '1d', true, /^(?!.*Datastore).*at most 42 keys/],
+  ['short sessions', sessions(30 * minuteMs), '1d', false, /at most 42 of 2000 keys \(3 %\).*Global Datastore.*cold/],
+  ['those of a Global Datastore', sessions(30 * minuteMs), '1d', true, /^(?!.*Datastore).*at most 42 of 2000 keys/],
   ['sessions that outlive a shorter interval', sessions(7 * hourMs), '1d', false, /\(30 %\).*every to '6h'/],
   ['rare backups', sessions(2 * dayMs), '7d', false, /every: '7d'.*every to '1d'/],
   ['half may be left', sessions(12 * hourMs), '1d', false, /^$/],

@@ -61,7 +61,7 @@ const described = (more: object) =>
 
 test('the manifest of a cache without nodes has the version 2, and every file that was exported', () => {
   expect(described({})).toMatchObject({ version: 2, storedBytes: 7, shards: [{ bytes: 1 }, { bytes: 1 }] });
-  expect(() => described({ files: [] })).toThrow(/without a file/);
+  expect(() => described({ files: [] })).toThrow(/without any \.rdb file/);
   expect(() => described({ files: written(0, '-0001.rdb', '-0003.rdb') })).toThrow(/with a gap/);
 });
 

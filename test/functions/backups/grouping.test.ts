@@ -50,7 +50,7 @@ test('the end resolves the incident of its own deployment', () => {
 
 test('a page offers no restore if no listed cache can be restored', () => {
   const { subject, body } = messageOf(regionDownPage(pair, withoutBackup));
-  expect(subject).toMatch(/^ALARM: a, outage of/);
+  expect(subject).toMatch(/^ALARM: a, outage at/);
   expect(body).not.toContain('gdf restore');
 });
 
@@ -64,7 +64,7 @@ test('a row has the bound only if most of its backup has expired', () => {
   const listed = (name: string, expiring: number) =>
     ({ name, step: 'Restore', backup: answered({ ...manifest, expiring, averageTtlMs: 1000 }) }) as const;
   expect(regionDownPage(pair, { incident, now, caches: [listed('a', 10), listed('b', 2)] }).facts.slice(1)).toEqual([
-    'a: the backup is 3 hours old, and would recover at most 1 key of 10 (10 %).',
+    'a: the backup is 3 hours old, and would recover at most 1 of 10 keys (10 %).',
     'b: the backup is 3 hours old.',
   ]);
 });

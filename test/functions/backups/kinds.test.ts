@@ -43,9 +43,13 @@ test.each([
   [
     'node',
     /delete-cache-cluster .* --cache-cluster-id catalog-use1 --final-snapshot-identifier final/,
-    /gives up.*wait/,
+    /times out.*wait/,
   ],
-  ['serverless', /delete-serverless-cache .* --serverless-cache-name \S+ --final-snapshot-name /, /no cache.*describe/],
+  [
+    'serverless',
+    /delete-serverless-cache .* --serverless-cache-name \S+ --final-snapshot-name /,
+    /is not found.*describe/,
+  ],
 ] as const)('people delete a cache of the kind %s with its own commands', (kind, deletion, waiting) => {
   const { how, command } = awaitDeletion({ ...atHome, kind });
   expect(awsText(deletionWithSnapshot({ ...atHome, kind }, now))).toMatch(deletion);
@@ -65,13 +69,13 @@ test.each([
 ])('the limits %j read %s', (limits, text) => expect(limitsText(limits)).toBe(text));
 
 test.each([
-  ['for 2 nodes of cache.r7g.large', manifest, a.catalog],
-  ['for 1 node of', { ...manifest, replicas: 0 }, a.catalog],
-  ['about 0.1 GB: US$ 0.01 an hour', { ...ofServerless, settings: undefined }, serverless],
-  ['about 1 GB: US$ 0.13', { ...ofServerless, engine: 'redis' }, serverless],
-  ['about 20 GB: US$ 1.68', { ...ofServerless, storedBytes: 20e9 }, serverless],
+  ['for 2 cache.r7g.large nodes.', manifest, a.catalog],
+  ['for 1 cache.r7g.large node.', { ...manifest, replicas: 0 }, a.catalog],
+  ['about 0.1 GB, which is US$ 0.01 per hour', { ...ofServerless, settings: undefined }, serverless],
+  ['about 1 GB, which is US$ 0.13', { ...ofServerless, engine: 'redis' }, serverless],
+  ['about 20 GB, which is US$ 1.68', { ...ofServerless, storedBytes: 20e9 }, serverless],
   [
-    '5 GB and 100000 ECPUs per second: US$ 1.25',
+    '5 GB and 100000 ECPUs per second, which is US$ 1.25',
     { ...ofServerless, settings: { limits: { minGb: 5, minEcpu: 1e5 } } },
     serverless,
   ],
@@ -155,7 +159,7 @@ test.each([
     facts,
   } = restorePage(report, { execution: 'e', error, config: { backups: {} } as never });
   expect(requests.map(({ input }) => input)).toEqual(inputs);
-  expect(JSON.stringify([todo, facts])).toMatch(/restore it on nodes/);
+  expect(JSON.stringify([todo, facts])).toMatch(/restore it to a node-based cluster/);
 });
 
 test.each([
@@ -170,7 +174,7 @@ test.each([
     a.ago(0),
   );
   const page = restorePage(report, { execution: 'e', error: undefined, config: { backups: {} } as never });
-  expect([report.notes, page.facts.at(-1)]).toEqual([['Seen.'], expect.stringMatching(/Please send it/)]);
+  expect([report.notes, page.facts.at(-1)]).toEqual([['Seen.'], expect.stringMatching(/Please share it/)]);
 });
 
 const planned = (more: object) => {
@@ -217,12 +221,14 @@ test('a cluster without clients is named if it keeps a test from running, althou
     { id: 'free', cluster: undefined },
   ];
   const place = { deployment, name: 'catalog', cache: serverless, region: away, clusters, isUnproven: true, now };
-  expect(howToAllowTest({ ...place, inUse: atHome })).toMatch(/^No test runs beside catalog-usw2.*delete-serverless/);
+  expect(howToAllowTest({ ...place, inUse: atHome })).toMatch(
+    /^A test cannot run while catalog-usw2.*delete-serverless/,
+  );
   expect(howToAllowTest({ ...place, inUse: a.abroad })).toBeUndefined();
 });
 
 test('the long id of a lone node is found once the node is gone', () => {
-  expect(refuge(undefined, { clusters: [{ id: 'n'.repeat(41) }] })).toMatch(/Choose a shorter id/);
+  expect(refuge(undefined, { clusters: [{ id: 'n'.repeat(41) }] })).toMatch(/Choose a shorter ID/);
   expect(refuge(undefined, { clusters: [{ id: 'n'.repeat(40) }] })).toBeUndefined();
 });
 
@@ -235,7 +241,7 @@ test('the page of an outage offers a dry run instead of deleting a serverless ca
 });
 
 test.each([
-  [serverless, /raise its limit/, /node/],
+  [serverless, /raise its data storage limit/, /node/],
   [a.withSpare, /add --node-type to: .*--fresh/, /limit/],
   [a.catalog, /use larger nodes/, /--fresh/],
 ])('a full cache gets the advice that fits it: %#', (cache, fitting, other) => {
@@ -270,7 +276,7 @@ test.each([
 });
 
 test.each([
-  [['a'], [/needs two or three subnets, and us-west-2 has 1/]],
+  [['a'], [/needs two or three subnets, but us-west-2 has 1/]],
   [['a', 'b'], []],
   [['a', 'b', 'c'], []],
   [['a', 'b', 'c', 'd'], [/has 4/]],
@@ -326,7 +332,7 @@ test('a serverless cache that loses its keys is paged quietly, without a cause',
   const lost = lostBetween({ keys: 900 }, {});
   const facts = { datastore: 'catalog', region: home, availability: { state: 'served' }, at: 0, of: 1, ...lost };
   expect(emptiedPage(facts as never)).toMatchObject({ headline: 'the cache lost keys', wakes: false });
-  expect(JSON.stringify(emptiedPage(facts as never))).toMatch(/does not show why/);
+  expect(JSON.stringify(emptiedPage(facts as never))).toMatch(/The cause is unknown/);
 });
 
 test('a serverless cache has lost nothing by a few keys, or by a flush on purpose', () => {
@@ -357,7 +363,7 @@ test.each(['ClusterRefused', 'RestoreFailed'])(
     const error = { Error: name, Cause: 'no' };
     const report = restoreReport({ restore: aRestoration({ kind: 'serverless' }), error }, a.ago(0));
     const { todo } = restorePage(report, { execution: 'e', error, config: { backups: {} } as never });
-    expect(JSON.stringify(todo)).toMatch(/restore it on nodes/);
+    expect(JSON.stringify(todo)).toMatch(/restore it to a node-based cluster/);
   },
 );
 

@@ -88,17 +88,17 @@ test('a restore moves clients away only if neither ElastiCache nor Parameter Sto
   const { readMember } = topology;
   topology.readMember = async (region) => (region === home ? dark : readMember(region));
   expect(await publish(world)).toMatchObject({
-    held: expect.stringMatching(/no answer from us-east-1, but its Parameter Store is reachable$/),
+    held: expect.stringMatching(/cannot reach us-east-1, but its Parameter Store is reachable$/),
     isDown: true,
   });
   parameters.read = async (region) => (region === home ? dark : read(region));
   expect(await publish(world)).toMatchObject({ record: { primaryRegion: away } });
 });
 
-test('a restore moves clients if their own Region finds the cache dead, unless it took writes when the run began', async () => {
+test('a restore moves clients if their own Region finds the cache dead, unless it accepted writes when the run began', async () => {
   expect(await publish(worldOf(home, [home]))).toMatchObject({ record: { primaryRegion: away } });
   expect(await publish(worldOf(home, [home]), { servedBy: home })).toMatchObject({
-    held: expect.stringContaining('took writes when the run began'),
+    held: expect.stringContaining('accepted writes when the run began'),
     isDown: true,
   });
 });

@@ -84,12 +84,12 @@ test('a cluster that cannot be deleted is paged after two hours, every day, and 
   expect(seen.pages).toEqual([left, left]);
   delete clusters[id];
   await turnsFor(hourMs);
-  expect(seen.pages.slice(2)).toEqual([expect.stringMatching(/^OK: .*TestClusterLeft is over/)]);
+  expect(seen.pages.slice(2)).toEqual([expect.stringMatching(/^OK: .*TestClusterLeft resolved/)]);
 });
 
 test.each([
   [{ backup: manifest.backup }, 'delete it (aws'],
-  [{}, 'Choose another id'],
+  [{}, 'Choose a different ID'],
 ])('a cluster that has the id of the restored one is paged after a day: %j', async (origin, advice) => {
   const { seen, turn } = aRegion({ 'catalog-usw2': { ...origin, status: 'available' } });
   await turn();
@@ -117,5 +117,5 @@ test('home tells people the lines to add while clients are away, and says when t
   expect(seen.pages).toEqual([expect.stringMatching(new RegExp(`RestoreWouldFail\n.*\n.*${lines}\n`))]);
   ports.parameters.read = pointTo(home);
   await turnsFor(5 * minuteMs);
-  expect([seen.pages.slice(1), seen.ages]).toEqual([[expect.stringMatching(/^OK: .*RestoreWouldFail is over/)], []]);
+  expect([seen.pages.slice(1), seen.ages]).toEqual([[expect.stringMatching(/^OK: .*RestoreWouldFail resolved/)], []]);
 });

@@ -96,7 +96,7 @@ const backup = { cache: 'catalog', region: home, reason: 'r', removed: [], close
 /** Each row has the words of the subject, of who can write, of what to do, and of the rest, in that order. */
 test.each<[string, Page, cache?: typeof catalog]>([
   [
-    'ALARM||restore the cache in us-east-1|only if they reach it.*newest backup:.*--region us-east-1.*not possible.*--region us-west-2',
+    'ALARM||restore the cache in us-east-1|only if they have a network path to it.*latest backup:.*--region us-east-1.*us-west-2, if that is not possible.*--region us-west-2',
     cacheDownPage(dead),
     withSpare,
   ],
@@ -111,11 +111,11 @@ test.each<[string, Page, cache?: typeof catalog]>([
     }),
   ],
   [
-    'ALARM|||still answers.*gdf status catalog.*us-east-1 is not responding .the run stops.*us-east-1 is not responding:.*--accept',
+    'ALARM|||still responds.*gdf status catalog.*us-east-1 is not responding .the run stops.*us-east-1 is not responding:.*--accept',
     cacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 9) }),
   ],
   [
-    'ALARM|||^(?!.*the cache in us-east-1 (still )?.*answer)',
+    'ALARM|||^(?!.*the cache in us-east-1 (still )?.*respond)',
     cacheDownPage({ ...dead, unused: { status: 'available' }, held: { ...counted(home, 9), ...spare } }),
   ],
   ['ALARM|||^(?!.*us-west-2)', cacheDownPage({ ...dead, isFreeAbroad: false })],
@@ -124,7 +124,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
     cacheDownPage({ ...dead, unused: { status: 'available' }, held: { ...counted(home, 9), ...spare } }),
   ],
   [
-    'ALARM||restore the cache in us-west-2. If your application cannot reach us-west-2, restore the cache in us-east-1|only if they reach it.*in us-east-1 instead.*--region us-east-1 --dry-run',
+    'ALARM||restore the cache in us-west-2. If your application cannot reach us-west-2, restore the cache in us-east-1|only if they have a network path to it.*in us-east-1 instead.*--region us-east-1 --dry-run',
     cacheDownPage({ ...seen, here: home, cache: unpeered }),
     unpeered,
   ],
@@ -133,11 +133,11 @@ test.each<[string, Page, cache?: typeof catalog]>([
     cacheDownPage({ ...seen, here: home, cache: { ...withSpare, restore: catalog.restore } }),
   ],
   [
-    'RESTORED||Check that your application|only if they reach it',
+    'RESTORED||Check that your application|only if they have a network path to it',
     ending(inUse('dead'), published(), unpeered),
     unpeered,
   ],
-  ['DRY RUN|||only if they reach it', ending({ ...dryRun, ...inUse('dead') }, {}, unpeered), unpeered],
+  ['DRY RUN|||only if they have a network path to it', ending({ ...dryRun, ...inUse('dead') }, {}, unpeered), unpeered],
   ['RESTORED||^Restart|import it.*If catalog-use1 still exists', ending(beside('dead'), published(), withSpare)],
   [
     'HELP|||--region us-west-2 --dry-run --backup b',
@@ -152,33 +152,33 @@ test.each<[string, Page, cache?: typeof catalog]>([
     ending({ ...beside('dead'), ...dryRun, obstacles: ['o'] }, {}, { ...withSpare, restore: {} }),
   ],
   ['DRY RUN||would not move clients|', ending({ ...beside('served'), ...dryRun, servedBy: home }, {}, withSpare)],
-  ['DRY RUN||Read the warnings|^(?!.*found no fault)', ending({ ...dryRun, ...inUse('dead'), findings: [warning] })],
+  ['DRY RUN||Read the warnings|^(?!.*found no problems)', ending({ ...dryRun, ...inUse('dead'), findings: [warning] })],
   [
     'RESTORE:.*ready|^(?!.*not moved).*is ready|^Move the clients when you are ready|^(?!.*delete).*--existing --cluster-id catalog-use1-b',
     ending({ ...beside('served'), keepClients: true, clusterId: spare.id }, stays(false), withSpare),
   ],
   [
-    'CLIENTS MOVED|points to catalog-use1-b|^Restart.*write to catalog-use1 |gdf backup catalog',
+    'CLIENTS MOVED|points to catalog-use1-b|^Restart.*writing to catalog-use1 |gdf backup catalog',
     unreportedMovePage(dead, { left: atHome, used: spare, endpoint: 'new.host' }),
   ],
   [
-    'Unconfirmed||Move all|only if they reach it.*--region us-west-2',
+    'Unconfirmed||Move all|only if they have a network path to it.*--region us-west-2',
     cacheUnconfirmedPage({ ...doubted, cache: withSpare, believed: abroad }),
     withSpare,
   ],
   ['RESTORE:||Decide|--existing', ending({ cache: 'removed' }, stays(false))],
   [
-    'RESTORED|Clients of the DNS record cannot reach|^Point the clients|',
+    'RESTORED|Clients that use the DNS record cannot reach|^Point DNS clients|',
     ending({ cache: 'removed' }, published('DNS')),
   ],
   [
     'Unconfirmed|the parameter is wrong.$|Move all|',
     cacheUnconfirmedPage({ ...doubted, availability: { state: 'unknown' } }),
   ],
-  ['RESTORED|||only if they reach it', ending({}, published(), unpeered), unpeered],
+  ['RESTORED|||only if they have a network path to it', ending({}, published(), unpeered), unpeered],
   ['OK|||^(?!.*is lost)', cacheFollowsPage({ ...left(90, 100), cache: withSpare })],
   [
-    'OK.*DNS record follows||Restart.*old.host|It previously pointed to old.host',
+    'OK.*DNS record updated||Restart.*old.host|It previously pointed to old.host',
     recordFollowsPage({ ...seen, record: 'a.name', from: 'old.host', endpoint: 'new.host' }),
   ],
   [
@@ -186,13 +186,13 @@ test.each<[string, Page, cache?: typeof catalog]>([
     ending({}, { ...published(), ...checked({}) }),
   ],
   [
-    'CLIENTS MOVED|cannot reach the active cluster: the record could not be changed|Point the clients.*Nothing copies|Not done: DNS.*Restart your',
+    'CLIENTS MOVED|cannot reach the active cluster: the DNS record could not be changed|Point DNS clients.*will not be copied|Not completed: DNS.*Restart your',
     ending({ existing: true }, published('DNS')),
   ],
   ['RESTORE:|not moved: nothing was|Decide|--existing', ending({}, checked({}))],
   ['RESTORE:|not moved: why|Decide|^\\nBoth counts.*--existing.*delete-replication-group', ending({}, stays(false))],
   [
-    'RESTORE:|can write is not known: why. Clients were not moved|If they cannot, move them|--existing',
+    'RESTORE:|Unknown whether clients can write: why. Clients were not moved|If they cannot, move them|--existing',
     ending({}, stays(true)),
   ],
   [
@@ -200,12 +200,12 @@ test.each<[string, Page, cache?: typeof catalog]>([
     ending({ existing: true, needsAccept: true, obstacles: ['o'], servedBy: home }),
   ],
   ['HELP|||--existing --accept', ending({ existing: true, accept: true }, failing('States.Timeout'))],
-  ['RESTORE:|can write is not known|Correct|Cause: o.', ending({ obstacles: ['o'] })],
+  ['RESTORE:|Unknown whether clients can write|Fix the cause|Cause: o.', ending({ obstacles: ['o'] })],
   ['RESTORE:|catalog.internal cannot reach|to new.host|', ending({ obstacles: ['o'], servedBy: away, dns })],
   ['HELP|catalog.internal cannot reach||', ending({ servedBy: home, dns }, failing('States.Timeout'))],
-  ['RESTORE:|accepts writes: .* us-west-2|do nothing|Cause', ending({ obstacles: ['o'], servedBy: away })],
+  ['RESTORE:|accepts writes: .* us-west-2|no action is needed|Cause', ending({ obstacles: ['o'], servedBy: away })],
   [
-    'DRY RUN|not known|would move clients to it|Only a test shows',
+    'DRY RUN|Unknown whether|would create .* and move clients to it|Only a restore test can verify',
     ending({ ...dryRun, backup: 'b', nodeType: 'cache.r7g.large' }),
   ],
   ['DRY RUN|accepts writes: .* us-east-1|would not move clients|gdf restore', ending({ ...dryRun, servedBy: home })],
@@ -214,20 +214,17 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['DRY RUN||test would create|--test', ending({ ...dryRun, ...tested })],
   ['DRY RUN||would probably fail|anyway', ending({ ...dryRun, obstacles: ['o'], findings: [fault] })],
   ['DRY RUN||would not start|', ending({ ...dryRun, obstacles: ['o', 'p'], findings: [fault] })],
-  ['HELP|can write is not known|Correct|To start it again', ending({}, failing('States.Timeout'))],
+  ['HELP|Unknown whether clients can write|Fix the cause|To retry', ending({}, failing('States.Timeout'))],
   [
     'HELP|When the run began, the cache in us-east-1 accepted writes|has no clients|',
     ending({ servedBy: home }, failing('PublicationFailed')),
   ],
   ['HELP|probably cannot write|Check whether|', ending({}, failing('VerificationFailed'))],
-  [
-    'HELP||nodeType|To start it again',
-    ending({}, failing('ClusterRefused', 'InsufficientCacheClusterCapacityFault: x')),
-  ],
+  ['HELP||nodeType|To retry', ending({}, failing('ClusterRefused', 'InsufficientCacheClusterCapacityFault: x'))],
   ['HELP.*test failed|would probably fail too|test again|--test', ending(tested, failing('WarmUpFailed'))],
-  ['HELD.*test held|does not affect|did not run|Cause', ending({ ...tested, obstacles: ['o'] })],
+  ['HELD.*test held|not currently affected|did not run|Cause', ending({ ...tested, obstacles: ['o'] })],
   ['test yielded||later|no result', ending(tested, checked({ hasYielded: true }))],
-  ['test passed|passed|needs no action|RTO: 10 min.*\\nRPO: 2 hours', ending(tested, checked({ measured }))],
+  ['test passed|passed|No action is needed|RTO: 10 min.*\\nRPO: 2 hours', ending(tested, checked({ measured }))],
   ['test passed||Data not proven|', ending(tested, checked({ measured: { ...measured, isDataProven: false } }))],
   [
     'still in progress|is not ready|^Wait|last test took 10 min',
@@ -238,9 +235,12 @@ test.each<[string, Page, cache?: typeof catalog]>([
     'DRY RUN|cannot write|^Free memory.*would not move clients|alongside the active cluster',
     ending({ ...dryRun, ...inUse('refusing', 'OOM') }),
   ],
-  ['DRY RUN||would move clients to it|cannot tell a cut link', ending({ ...dryRun, ...inUse('unseen') })],
+  [
+    'DRY RUN||would create .* and move clients to it|cannot distinguish a network partition',
+    ending({ ...dryRun, ...inUse('unseen') }),
+  ],
   ['DRY RUN||would not move clients|--keep-clients', ending({ ...dryRun, ...inUse('unseen'), keepClients: true })],
-  ['DRY RUN|||present data.*--region us-west-2 --fresh', ending({ ...dryRun, ...inUse('served') })],
+  ['DRY RUN|||current data.*--region us-west-2 --fresh', ending({ ...dryRun, ...inUse('served') })],
   ['RESTORE:||^Move the clients when you are ready|--existing', ending({ keepClients: true }, stays(false))],
   ['RESTORE:||^Free memory|--existing', ending({}, { published: { ...stays(true).published, refusal: 'OOM' } })],
   [
@@ -250,7 +250,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['HELP|||^(?!.*--existing)', ending({}, failing('WarmUpFailed'), copy)],
   ['RESTORE:|||^(?!.*delete)', ending({ replicationGroupId: 'sessions-usw2' }, stays(false), copy)],
   [
-    'DRY RUN||delete catalog-usw2|Clients are down.*--region us-east-1 --backup.*--final-snapshot-identifier.* wait .*--region us-west-2 --backup',
+    'DRY RUN||delete catalog-usw2|Clients will be down.*--region us-east-1 --backup.*--final-snapshot-identifier.* wait .*--region us-west-2 --backup',
     ending(rollback, {}, both),
   ],
   [
@@ -258,28 +258,28 @@ test.each<[string, Page, cache?: typeof catalog]>([
     ending(rollback, {}, { ...catalog, restore: { [away]: { warmUp: 'arn' } } } as never),
   ],
   ['DRY RUN||^Do not delete|^(?!.*delete-rep)', ending({ ...rollback, obstacles: ['in use', 'o'], findings: [fault] })],
-  ['DRY RUN||do nothing|^(?!.*delete).*--dry-run --backup', ending({ ...rollback, backup: undefined })],
+  ['DRY RUN||no action is needed|^(?!.*delete).*--dry-run --backup', ending({ ...rollback, backup: undefined })],
   ['RESTORE:||Repair|^(?!.*delete).*--dry-run --backup', ending({ ...rollback, dryRun: false, servedBy: undefined })],
-  ['ALARM||continue the restore|has stopped a restore.*--backup b', cacheDownPage({ ...seen, stopped: aRun })],
+  ['ALARM||resume the restore|Someone stopped a restore.*--backup b', cacheDownPage({ ...seen, stopped: aRun })],
   [
-    'ALARM||find out first|^(?!.*newest backup)',
+    'ALARM||first check what|^(?!.*latest backup)',
     cacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' } }),
   ],
   ['OK||us-east-1 is not ready|', cacheUpPage({ ...seen, inUse: abroad })],
   ['OK||us-west-2 is not ready|', cacheUpPage({ ...seen, unused: { status: 'available' } })],
   [
-    'RESTORE:|||newest backup needs.*--accept',
+    'RESTORE:|||latest backup would require.*--accept',
     ending({ existing: true, needsAccept: true, obstacles: ['o'], ...inUse('dead') }),
   ],
   ['ALARM||^Wait: ElastiCache|^(?!.*gdf restore)', cacheDownPage({ ...seen, used: answered({ status: 'creating' }) })],
   ['ALARM||^Wait for the restore|^(?!.*gdf restore).*running in us-west-2', cacheDownPage({ ...seen, run: aRun })],
-  ['ALARM||why the cache answers MISCONF|^(?!.*gdf restore)', cacheDownPage(answering({ refusal: 'MISCONF' }))],
+  ['ALARM||why the cache returns MISCONF|^(?!.*gdf restore)', cacheDownPage(answering({ refusal: 'MISCONF' }))],
   [
     'ALARM||who deleted catalog-use1|^(?!.*--region us-east-1\\n).*for a rollback.*--region us-east-1 --dry-run',
     cacheDownPage({ ...seen, used: answered(undefined), cache: both }),
   ],
   [
-    'ALARM||find out first|^(?!.*delete)',
+    'ALARM||first check what|^(?!.*delete)',
     cacheDownPage({ ...seen, unused: { status: 'available', globalReplicationGroupId: 'g' }, held: counted(away, 9) }),
   ],
   [
@@ -287,18 +287,21 @@ test.each<[string, Page, cache?: typeof catalog]>([
     cacheReplacedPage({ ...seen, own: abroad }, 'why'),
   ],
   ['ALARM|probably cannot write|restore the cache in us-west-2|--dry-run', cacheDownPage(seen)],
-  ['ALARM||Free memory.*A restore does not help|', cacheDownPage(answering({ refusal: 'OOM' }))],
+  ['ALARM||Free memory.*A restore will not help|', cacheDownPage(answering({ refusal: 'OOM' }))],
   [
     'DIFFERENCE||Delete it|',
     findingsPage({ datastore: 'catalog', region: away }, { reason: 'TestClusterLeft', detail: 'd', findings: [] }),
   ],
-  ['ALARM||correct what a restore|Make it.*once that is corrected', cacheDownPage({ ...seen, obstacles: [fault] })],
   [
-    'ALARM||continue the restore|no run is seen.*To continue',
+    'ALARM||fix the problems that block a restore|Make it.*once that is fixed',
+    cacheDownPage({ ...seen, obstacles: [fault] }),
+  ],
+  [
+    'ALARM||resume the restore|appears to be no run.*To resume',
     cacheDownPage({ ...seen, unused: { status: 'creating' } }),
   ],
   [
-    'ALARM||restore the cache|is deleting. No restore can begin',
+    'ALARM||restore the cache|is deleting. A restore cannot start',
     cacheDownPage({ ...seen, unused: { status: 'deleting' } }),
   ],
   [
@@ -313,7 +316,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['ALARM||restore the cache in us-east-1|--region us-east-1', cacheDownPage({ ...seen, cache: both, inUse: abroad })],
   ['ALARM||Repair.*us-west-2 could not be read|gdf status catalog', cacheDownPage({ ...seen, isRefugeSilent: true })],
   [
-    'ALARM||find out first what catalog-usw2 holds|^(?!.*delete).*To see how many keys',
+    'ALARM||first check what catalog-usw2 contains|^(?!.*delete).*To see how many keys',
     cacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away) }),
   ],
   [
@@ -324,9 +327,9 @@ test.each<[string, Page, cache?: typeof catalog]>([
     'ALARM||Repair the cluster|if an empty cache is better than none',
     cacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, held: counted(home, 1) }),
   ],
-  ['OK||needs no action|', findingsOverPage({ datastore: 'catalog', region: away }, ['NoBackup'], [])],
-  ['OK|not known.*answers again|correct the login|', cacheUpPage(answering({ isLoginRefused: true }))],
-  ['OK|accepts writes|needs no action|points to us-east-1.*DATA LOST', cacheUpPage(seen)],
+  ['OK||No action is needed|', findingsOverPage({ datastore: 'catalog', region: away }, ['NoBackup'], [])],
+  ['OK|Unknown whether.*responding again|fix the credentials|', cacheUpPage(answering({ isLoginRefused: true }))],
+  ['OK|accepts writes|No action is needed|points to us-east-1.*DATA LOST', cacheUpPage(seen)],
   ['OK|not confirmed|gdf status|', cacheUpPage({ ...seen, hasDoubt: true })],
   ['OK|catalog.internal cannot reach|to new.host|', cacheUpPage(answering({ dns }))],
   [
@@ -335,55 +338,55 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   ['OK|||^(?!.*will not move)', cacheUpPage({ ...seen, run: { ...aRun, asked: { existing: true } } })],
   [
-    'ALARM||to catalog-usw2 once it accepts writes|9 keys now, but answers OOM',
+    'ALARM||to catalog-usw2 once it accepts writes|currently holds 9 keys, but returns OOM',
     cacheDownPage({ ...seen, unused: { status: 'available' }, held: { ...counted(away, 9), refusal: 'OOM' } }),
   ],
-  ['DRY RUN||^Wait for the restore|^(?!.*gdf restore)', ending({ ...dryRun, isBesideRun: true })],
+  ['DRY RUN||^Wait for the running restore|^(?!.*gdf restore)', ending({ ...dryRun, isBesideRun: true })],
   ['ALARM|||backup is 3 hours old. A restore would recover at most 10 keys\\.', cacheDownPage(backedUp({}))],
-  ['ALARM|||3 hours old.*at most 1 key of 10 ', cacheDownPage(backedUp({ expiring: 10, averageTtlMs: 1000 }))],
+  ['ALARM|||3 hours old.*at most 1 of 10 keys ', cacheDownPage(backedUp({ expiring: 10, averageTtlMs: 1000 }))],
   ['ALARM|||backup is 3 hours old(?!.*at most)', cacheDownPage(backedUp({ expiring: 10, averageTtlMs: 0 }))],
   ['ALARM||^Wait for the restore|^(?!.*hours old)', cacheDownPage({ ...backedUp({}), run: aRun })],
   ['ALARM|||no good backup in us-west-2', cacheDownPage({ ...seen, backup: answered(undefined) })],
   ['ALARM||restore the cache|how old the last backup is.*gdf backups', cacheDownPage({ ...seen, backup: denied })],
   [
-    'ALARM|||replaced catalog-use1 .*backups.catalog.replicationGroups.us-east-1 to the new id',
+    'ALARM|||replaced catalog-use1 .*backups.catalog.replicationGroups.us-east-1 to the new ID',
     cacheDownPage({ ...seen, used: answered(undefined) }),
   ],
   [
-    'ALARM|||replaced catalog-use1-b .*backups.catalog.restore.us-east-1.spare to the new id',
+    'ALARM|||replaced catalog-use1-b .*backups.catalog.restore.us-east-1.spare to the new ID',
     cacheDownPage({ ...dead, inUse: spare, refuge: atHome, used: answered({ status: 'deleting' }) }),
   ],
-  ['ALARM|||^(?!.*new id)', cacheDownPage({ ...seen, used: answered({ status: 'available' }) })],
+  ['ALARM|||^(?!.*new ID)', cacheDownPage({ ...seen, used: answered({ status: 'available' }) })],
   ['ALARM|||Other shards are still responding', cacheDownPage(answering({ hasLivingShard: true }))],
   ['ALARM||Free memory|^(?!.*Other shards)', cacheDownPage(answering({ hasLivingShard: true, refusal: 'OOM' }))],
   ['OK|||will not move clients', cacheUpPage({ ...seen, run: aRun, unused: { status: 'creating' } })],
   [
-    'OK|Old connections|Decide|use1 in us-east-1 holds 90 keys.*holds 100 keys.*no Region can restore.*add this to.*--existing',
+    'OK|Existing connections|Decide|use1 in us-east-1 currently holds 90 keys.*holds 100 keys.*no Region can restore.*add this to.*--existing',
     cacheFollowsPage(left(90, 100)),
   ],
   ['OK|||move clients back.*the run stops if(?!.*--accept)', cacheFollowsPage(left(90, 100))],
   ['Unconfirmed|||move all clients.*the run stops if(?!.*--accept)', cacheUnconfirmedPage(doubted)],
   ['OK|||no backup can be restored', cacheFollowsPage({ ...left(90, 100), cache: both })],
   [
-    'OK||only if nobody needs its keys: it holds far more|^(?!.*--existing).*created without data',
+    'OK||only if its keys are no longer needed: it holds far more|^(?!.*--existing).*created without data',
     cacheFollowsPage({ ...left(100, 1), isEmptied: true }),
   ],
-  ['OK||Do not delete catalog-use1 yet|holds 1 key now', cacheFollowsPage(left(100, 1))],
+  ['OK||Do not delete catalog-use1 yet|currently holds 1 key\\.', cacheFollowsPage(left(100, 1))],
   [
-    'OK.*DNS record follows|a.name follow after|point them to a.name again|now points to new.host',
+    'OK.*DNS record updated|a.name will pick up the new endpoint|point them back to a.name|now points to new.host',
     recordFollowsPage({ ...seen, record: 'a.name', endpoint: 'new.host' }),
   ],
-  ['Unconfirmed|is wrong|Move all|parameter of us-west-2 passed.*catalog-use1', cacheUnconfirmedPage(doubted)],
+  ['Unconfirmed|is wrong|Move all|parameter in us-west-2 succeeded.*catalog-use1', cacheUnconfirmedPage(doubted)],
   [
     'Unconfirmed|may be unable to reach .*is not confirmed.$|Find out why|',
     cacheUnconfirmedPage({ ...doubted, here: home, doubted: { ...aDoubt, verdict: 'unknown' } }),
   ],
   [
-    'BACKUP.*doubtful|not checked|lost its data|finished jobs again.*flushedOnPurpose.*"accept"',
+    'BACKUP.*suspect|not checked|lost its data|rerun completed jobs.*flushedOnPurpose.*"accept"',
     backupPage({ ...backup, outcome: 'doubtful', backup: 'b' }, 'arn'),
   ],
   [
-    'BACKUP.*doubtful|||^(?!.*flushedOnPurpose)',
+    'BACKUP.*suspect|||^(?!.*flushedOnPurpose)',
     backupPage({ ...backup, outcome: 'doubtful', backup: 'b' }, 'arn', { isQuiet: true } as never),
   ],
   ['BACKUP.*failed||start the backup again|No backup', backupPage({ ...backup, outcome: 'failed' }, 'arn')],
@@ -392,7 +395,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
     backupPage({ ...backup, outcome: 'failed', backup: 'b' }, 'arn'),
   ],
   [
-    'DIFFERENCE|blocks the next restore test|Make it|',
+    'DIFFERENCE|is blocking the next restore test|Make it|',
     findingsPage({ datastore: 'catalog', region: away }, { reason: 'TestClusterLeft', detail: 'd', findings: [fault] }),
   ],
   [

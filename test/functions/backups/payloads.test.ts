@@ -84,7 +84,7 @@ test('a snapshot is taken of the configured cluster, under a name of that cache'
 });
 
 test.each([
-  [{ existing: true }, away, 'one', 'leave out "existing"'],
+  [{ existing: true }, away, 'one', 'omit "existing"'],
   [{}, home, 'one', 'start the test in us-west-2'],
   [{}, away, 'prüfung', 'must be ASCII'],
 ])('a test is refused: %j', async (more, settings, execution, words) => {

@@ -47,23 +47,26 @@ const planned = (more: Partial<RestoreFacts>) => {
 
 test.each<[string, Partial<RestoreFacts>]>([
   ['already use catalog-usw2 in us-west-2$', { ...asking({ existing: true }), servedBy: away }],
-  ['gets no clients', { ...asking({ existing: true, accept: true }), ...cluster('available'), copyOf: 'sessions' }],
+  [
+    'cannot serve clients',
+    { ...asking({ existing: true, accept: true }), ...cluster('available'), copyOf: 'sessions' },
+  ],
   ['is create-failed$', { ...asking({ existing: true }), ...cluster('create-failed') }],
   [
     '^(?!.*delete).*member of the Global Datastore',
     { ...cluster('available'), memberOf: 'sessions', isPublished: true },
   ],
   ['^(?!.*existing).*delete it first', { ...cluster('available', 'another'), copyOf: 'sessions' }],
-  ['^(?!.*delete).*Some clients may use it', { ...cluster('available'), mayHaveClients: true }],
-  ['under way in us-east-1', { run: { ...aRun, region: home } }],
-  ['another restore works on', { ...cluster('available', 'another'), run: aRun }],
+  ['^(?!.*delete).*Some clients may be using it', { ...cluster('available'), mayHaveClients: true }],
+  ['in progress in us-east-1', { run: { ...aRun, region: home } }],
+  ['another restore is working on', { ...cluster('available', 'another'), run: aRun }],
   ['there is no cluster', asking({ existing: true })],
   ['Wait until it is available', { ...asking({ existing: true }), ...cluster('creating') }],
   ['no complete backup', { found: [] }],
   ['manifest that cannot be read', { found: [{ ...backupOf(), manifest: undefined, missing: ['json'] }] }],
-  ['there are: none', { ...asking({ backup: 'other' }), found: [] }],
+  ['available backups: none', { ...asking({ backup: 'other' }), found: [] }],
   ['no manifest yet', { found: [{ ...backupOf(), manifest: undefined }] }],
-  ['nothing is configured', { region: home }],
+  ['no restore is configured', { region: home }],
   ['create-failed.*describe-events.*Delete it', cluster('create-failed')],
   ['clients have changed its data.*--final-snapshot', { ...cluster('available', manifest.backup), isUsed: true }],
   [
@@ -73,19 +76,19 @@ test.each<[string, Partial<RestoreFacts>]>([
   ['^(?!.*delete)clients already use catalog-usw2', { ...cluster('available'), isPublished: true }],
   ['Wait for it', { ...cluster('creating', 'another'), isPublished: true }],
   ['being deleted', cluster('deleting')],
-  ['for a colleague', cluster('creating')],
+  ['by a colleague', cluster('creating')],
   ['and was not created by a restore', cluster('available')],
-  ['--cluster-id catalog-usw2 .*Otherwise delete it', { ...twoIds({}), ...cluster('available') }],
+  ['--cluster-id catalog-usw2 .*Otherwise, delete it', { ...twoIds({}), ...cluster('available') }],
   ['the other Region has not reported it', twoIds({ isUnknown: true })],
   ['has not reported it', { ...asking({ existing: true }), ...twoIds({ isUnknown: true }), ...cluster('available') }],
   [
-    'catalog-usw2 and other \\(in use\\). Name one',
+    'catalog-usw2 and other \\(in use\\). Specify one',
     { ...asking({ existing: true }), ...twoIds({}), isAmbiguous: true },
   ],
-  ['No test runs beside', { ...testing(), ...cluster('available') }],
+  ['A test cannot run while an unused cluster exists', { ...testing(), ...cluster('available') }],
   ['real restore may be needed', testing({ isOutage: true })],
-  ['no restore test made it', testing(cluster('available'))],
-  ['of another test', testing({ cluster: { status: 'creating', testedBy: 'two' } })],
+  ['was not created by a restore test', testing(cluster('available'))],
+  ['belongs to another test', testing({ cluster: { status: 'creating', testedBy: 'two' } })],
 ])('a run holds: %s', (words, facts) => {
   expect(planned(facts).obstacles).toEqual([expect.stringMatching(new RegExp(words))]);
 });
@@ -95,38 +98,50 @@ const shrunk = { ...later, dataFrom: ago(0), keys: 1 };
 const { keys: _, ...uncounted } = manifest;
 
 test.each<[string, Partial<RestoreFacts>]>([
-  ['2026-12-22 00:00:00 UTC \\(3 hours old when the run began\\).* lacks all later writes.* none expires', {}],
+  [
+    '2026-12-22 00:00:00 UTC \\(3 hours old when the run began\\).* All later writes are missing.* none of which have a TTL',
+    {},
+  ],
   ['was not confirmed', { ...asking({ existing: true }), ...cluster('available'), servedBy: away, misleading: aDoubt }],
   ['The run will use it', cluster('creating', manifest.backup)],
   ['The run will use it', { ...cluster('available', manifest.backup), isPublished: true }],
   [
-    'Other backups in this Region: older, later \\(in doubt\\).*not chosen',
+    'Other backups in this Region: older, later \\(suspect\\).*were skipped',
     { ...asking({ dryRun: true }), found: [backupOf({ backup: 'older' }, 0), backupOf(), backupOf(later, 2)] },
   ],
-  ['in doubt.*does not count', { ...asking({ test: true, backup: 'later' }), ...testing(), found: [backupOf(later)] }],
+  [
+    'is suspect.*does not count',
+    { ...asking({ test: true, backup: 'later' }), ...testing(), found: [backupOf(later)] },
+  ],
   ['does not count', { ...asking({ test: true, nodeType: 'cache.r7g.xlarge' }), ...testing() }],
   ['The run will use it', { ...twoIds({}), ...cluster('available', manifest.backup) }],
   ['The spare other cannot be used yet', twoIds({}, { isUnknown: true })],
   [
-    '^(?!.*earlier).*node type of the restored cluster is cache.r7g.large',
+    '^(?!.*already requested).*node type of the restored cluster is cache.r7g.large',
     { ...testing(), ...cluster('available'), isPublished: true },
   ],
   ['^The restored cluster would run on cache.r7g.large', { present: { nodeType: 'cache.m7g.large' } }],
   ['^The backup', { ...asking({ nodeType: 'cache.t4g.small' }), present: { nodeType: 'cache.m7g.large' } }],
   ['The keys in the backup were not counted', { found: [{ ...backupOf(), manifest: uncounted }] }],
-  ['The backup has \\d+ keys; .*expired is not known', { found: [backupOf({ expiring: 5 })] }],
+  ['The backup has \\d+ keys, but it is unknown how many have expired', { found: [backupOf({ expiring: 5 })] }],
   [
     '5 keys .* have a TTL, so some of its 10 keys may have expired',
     { found: [backupOf({ expiring: 5, averageTtlMs: 864e5 })] },
   ],
   [
-    '5 keys .* have a TTL.* at most 6 keys of 10 \\(60 %\\)',
+    '5 keys .* have a TTL.* at most 6 of 10 keys \\(60 %\\)',
     { found: [backupOf({ expiring: 5, averageTtlMs: 1000 })] },
   ],
-  ['Most of the backup has expired.* at most 1 key of 10', { found: [backupOf({ expiring: 10, averageTtlMs: 1000 })] }],
-  ['finished jobs again.*backups.catalog.flushedOnPurpose', { found: [backupOf(), backupOf(shrunk, 2)] }],
-  ['^(?!.*flushedOnPurpose).*finished jobs run again', { found: [backupOf(), backupOf({ ...shrunk, keys: 9 }, 2)] }],
-  ['lacks what the cache had: IPv6', { found: [backupOf({ settings: { networkType: 'dual_stack' } })] }],
+  [
+    'Most keys in the backup have expired.* at most 1 of 10 keys',
+    { found: [backupOf({ expiring: 10, averageTtlMs: 1000 })] },
+  ],
+  ['rerun completed jobs.*backups.catalog.flushedOnPurpose', { found: [backupOf(), backupOf(shrunk, 2)] }],
+  ['^(?!.*flushedOnPurpose).*completed jobs run again', { found: [backupOf(), backupOf({ ...shrunk, keys: 9 }, 2)] }],
+  [
+    'lacks these features of the original cache: IPv6',
+    { found: [backupOf({ settings: { networkType: 'dual_stack' } })] },
+  ],
 ])('a run goes on, and says: %s', (words, facts) => {
   const { obstacles, notes } = planned(facts);
   expect([obstacles, notes.join(' ')]).toEqual([[], expect.stringMatching(new RegExp(words))]);
@@ -209,10 +224,10 @@ test('whoever moves clients is told how many keys each cluster holds now', () =>
 
 test.each<[string, RegExp | undefined, ReturnType<typeof planned>]>([
   ['half the keys', undefined, moving(100, 50)],
-  ['far fewer keys', /less than half the keys of catalog-use1/, moving(100, 40)],
+  ['far fewer keys', /less than half as many keys as catalog-use1/, moving(100, 40)],
   ['no key, from a cluster that has only our own', undefined, moving(2, 0)],
-  ['keys that cannot be counted', /is not known/, moving(100, undefined)],
-  ['far fewer keys than the backup of a lost cluster', /of the 100 keys of the backup/, moving(undefined, 20)],
+  ['keys that cannot be counted', /are unknown/, moving(100, undefined)],
+  ['far fewer keys than the backup of a lost cluster', /of the 100 keys in the backup/, moving(undefined, 20)],
   ['what has not expired of that backup', undefined, moving(undefined, 20, cluster('available', manifest.backup))],
   [
     'all of a backup that does not say what expires',
@@ -221,14 +236,14 @@ test.each<[string, RegExp | undefined, ReturnType<typeof planned>]>([
   ],
   [
     'another password',
-    /may refuse the clients/,
+    /may reject the clients/,
     moving(0, 0, {
       sides: { from: { ...counted(home), count: { ...denied, code: 'WRONGPASS' } }, to: counted(away, 100) },
     }),
   ],
   [
     'data that is a day older than the backup',
-    /lacks the writes since 2026-12-21/,
+    /is missing all writes since 2026-12-21/,
     moving(undefined, 100, { promotedAt: '2026-12-21T00:00:00.000Z' }),
   ],
   ['any keys, if nothing else is left', undefined, moving(undefined, 0, { found: [] })],
@@ -238,7 +253,10 @@ test.each<[string, RegExp | undefined, ReturnType<typeof planned>]>([
 
 test('people can accept a move to far fewer keys, and the run notes that', () => {
   const { obstacles, notes } = moving(100, 0, asking({ existing: true, accept: true }));
-  expect([obstacles, notes.at(-1)]).toEqual([[], expect.stringContaining('accepts that catalog-usw2 holds less')]);
+  expect([obstacles, notes.at(-1)]).toEqual([
+    [],
+    expect.stringContaining('accepts this risk: catalog-usw2 holds less'),
+  ]);
 });
 
 const named = { backup: manifest.backup, servedBy: away };
@@ -261,7 +279,7 @@ test.each<[string, boolean, object, string[], Partial<RestoreFacts>]>([
   const restore = { ...restoredBy(aRestoration({ region: home, ...run })), usedAt: ago(0) };
   const found = doubtingPassedOver([manifest.dataFrom, ...newer].map(dated), [restore as never]);
   const { obstacles } = moving(100, 100, { found, promotedAt: ago(1000), ...more });
-  expect(obstacles).toEqual(isHeld ? [expect.stringContaining('may hold damaged data')] : []);
+  expect(obstacles).toEqual(isHeld ? [expect.stringContaining('may contain corrupted data')] : []);
 });
 
 test.each([

@@ -28,11 +28,11 @@ test.each([
   ['^$', 'cache.r7g.large', { shards: 1 }],
   ['^$', 'cache.r7g.2xlarge', { nodeType: 'cache.r7g.xlarge' }],
   [
-    'run on cache.r7g.large, and the cache runs on cache.m7g.4xlarge',
+    'run on cache.r7g.large, but the cache runs on cache.m7g.4xlarge',
     'cache.r7g.large',
     { nodeType: 'cache.m7g.4xlarge' },
   ],
-  ['run on cache.t4g.small, and the cache ran on cache.r7g.large', 'cache.t4g.small', {}],
+  ['run on cache.t4g.small, but the cache ran on cache.r7g.large', 'cache.t4g.small', {}],
   ['1 of its 2 shards, and 1 of its 2 replicas', 'cache.r7g.large', { shards: 2, replicas: 2 }],
 ])('no cache shrinks in silence: %s', (words, nodeType, present) => {
   expect(changeWarnings({ nodeType, replicas: 1 }, { present, manifest }).map(describe).join()).toMatch(
@@ -57,9 +57,9 @@ test.each([
   ['^$', older, answered(undefined), catalog],
   ['^$', [copyOf(later)], answered(manifest), catalog],
   ['^$', [...older, copyOf({ ...later, doubt: 'clients got an older one' })], newer, catalog],
-  ['S3 has not copied it', [...older, copyOf(later, ['a.rdb'])], newer, catalog],
-  ['newer backup newer.*wait for the copy.$', older, newer, catalog],
-  ['newer backup newer.*or restore in us-east-1', [], newer, withSpare],
+  ['S3 has not replicated it', [...older, copyOf(later, ['a.rdb'])], newer, catalog],
+  ['newer backup, newer.*wait for it to replicate.$', older, newer, catalog],
+  ['newer backup, newer.*or restore in us-east-1', [], newer, withSpare],
   ['whether us-east-1 has a newer backup: AccessDenied', older, denied, catalog],
 ])('a dry run names a newer backup that it cannot reach: %s', (words, found, newest, cache) => {
   expect(newerBackupWarnings(found, { cache, there: home, newest }).map(describe).join()).toMatch(new RegExp(words));
@@ -67,7 +67,7 @@ test.each([
 
 test.each([
   ['^$', answered(undefined)],
-  ['could not follow now: it is an alias', answered('it is an alias')],
+  ['cannot currently be updated: it is an alias', answered('it is an alias')],
   ['Route 53 cannot be read', denied],
 ])('a dry run says whether DNS can follow: %s', (words, obstacle) => {
   expect(dnsWarnings('catalog.internal', obstacle).map(describe).join()).toMatch(new RegExp(words));

@@ -219,7 +219,7 @@ test('an outage soon after a move begins at its own time', () => {
 });
 
 test.each([
-  ['StandbyAway (us-west-2)', /^StandbyAway \(us-west-2\): that Region is not responding/],
+  ['StandbyAway (us-west-2)', /^StandbyAway \(us-west-2\): that Region cannot be reached/],
   ['OfANewerRelease', /see its section in the runbook/],
 ])('gdf says what the problem %s of a cache means', (name, words) => {
   expect(onProblem(name)).toMatch(words);

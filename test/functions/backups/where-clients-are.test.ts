@@ -42,7 +42,7 @@ test('beside the cluster in use, the same rule holds as in the other Region', ()
     const inUse = { ...atHome, condition, detail: 'd' };
     return whyToStay({ region: home, replicationGroupId: spare.id, inUse, ...more }, inUse)?.held;
   };
-  expect([stays('served'), stays('dead')]).toEqual(['catalog-use1 in us-east-1 takes writes', undefined]);
+  expect([stays('served'), stays('dead')]).toEqual(['catalog-use1 in us-east-1 is accepting writes', undefined]);
   expect(stays('dead', { keepClients: true })).toMatch(/keeps them on catalog-use1/);
   expect(stays('served', { replicationGroupId: atHome.id })).toBeUndefined();
 });
@@ -91,7 +91,7 @@ test.each([
   ['^$', atHome, [foreign, undefined], undefined],
   ['Deploy this release', atHome, [foreign, undefined], [atHome]],
   ['id catalog-use1 --final-snapshot.*--cluster-id catalog-use1 ', spare, [foreign, restored], [spare]],
-  ['Choose another id in restore.us-east-1.spare', atHome, [foreign, foreign], [spare]],
+  ['Choose a different ID in restore.us-east-1.spare', atHome, [foreign, foreign], [spare]],
 ])('a Region with a spare needs a free id that both Regions know: %s', (words, inUse, [first, second], reported) => {
   const clusters = [
     { ...atHome, cluster: first },

@@ -27,12 +27,17 @@ test('an id names its request to promote, also while another run waits', () => {
 test.each<[string, Partial<ApprovalRequest>, Partial<Incident>, string]>([
   ['the same run has asked again', { askedAt: instant(now + 1) }, {}, 'not the id of the open request'],
   ['another run asks', { owner: 'another' }, waitingRun, 'not the id of the open request'],
-  ['nobody asks', {}, { approval: undefined }, 'No run in us-west-2 asks'],
-  ['it was approved', { usedAt: instant(now) }, {}, 'approved already'],
-  ['it was declined', { declinedAt: instant(now) }, {}, 'declined already'],
-  ['it has expired', { expiresAt: instant(now) }, {}, 'ended at'],
-  ['a run is in progress', {}, { claim: { ...claim, yielding: false } }, 'takes no answer now'],
-  ['a separation has lost its lock', { asked: { ...asked, action: 'separate' } }, waitingRun, 'takes no answer now'],
+  ['nobody asks', {}, { approval: undefined }, 'No run in us-west-2 is currently requesting approval'],
+  ['it was approved', { usedAt: instant(now) }, {}, 'already been approved'],
+  ['it was declined', { declinedAt: instant(now) }, {}, 'already declined'],
+  ['it has expired', { expiresAt: instant(now) }, {}, 'expired at'],
+  ['a run is in progress', {}, { claim: { ...claim, yielding: false } }, 'can no longer be answered'],
+  [
+    'a separation has lost its lock',
+    { asked: { ...asked, action: 'separate' } },
+    waitingRun,
+    'can no longer be answered',
+  ],
 ])('an answer is refused if %s', (_, changed, rest, words) => {
   expect(() => named(changed, rest)).toThrow(words);
 });

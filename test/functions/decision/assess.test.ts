@@ -191,7 +191,7 @@ test.each<[action: string, what: string, parts: Partial<Observation>]>([
   const evidence = weighed({ ...views(modifying), ...parts }, { changeSince: ago(600) });
   const decision = decide(evidence, sessions.policy, now);
   expect(decision).toMatchObject({ action, code: 'ChangeInProgress' });
-  expect(decision.reason.includes('was called at 11:59:50 UTC')).toBe(action === 'hold');
+  expect(decision.reason.includes('was requested at 11:59:50 UTC')).toBe(action === 'hold');
 });
 
 const nodes = (...roles: ('master' | 'slave')[]) => ({

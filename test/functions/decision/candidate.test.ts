@@ -26,14 +26,18 @@ test('an associated SECONDARY with all shards and with keys is fit for a promoti
 
 test.each<[fault: string | undefined, what: string, parts: Partial<Observation>]>([
   [
-    'does not answer',
+    'is not responding',
     'its cache is down',
     { touch: answered(touchAnswer({ local: { reach: 'unreachable', shards: [] } })) },
   ],
   ['PRIMARY', 'it is PRIMARY', inGroup({ role: 'PRIMARY' })],
   ['disassociating', 'its membership is ending', inGroup({ status: 'disassociating' })],
-  ['not a member', 'another cluster of this Region is the member', inGroup({ replicationGroupId: 'x' })],
-  ['not a member', 'its group cannot be read', { groups: new Map([[west, failed('dark')]]) }],
+  [
+    'does not report itself as a member',
+    'another cluster of this Region is the member',
+    inGroup({ replicationGroupId: 'x' }),
+  ],
+  ['does not report itself as a member', 'its group cannot be read', { groups: new Map([[west, failed('dark')]]) }],
   ['cannot be read', 'its own cluster cannot be read', { member: failed('refused') }],
   ['no Global Datastore', 'it was separated', own({ globalReplicationGroupId: undefined })],
   ['ldgnf-other', 'it belongs to another datastore', own({ globalReplicationGroupId: 'ldgnf-other' })],
@@ -44,7 +48,7 @@ test.each<[fault: string | undefined, what: string, parts: Partial<Observation>]
   ['could not be read', 'its cache has no address', { touch: answered(touchAnswer({ local: undefined })) }],
   ['1 of 2', 'a shard is not responding', own({ shards: shards('available', 'available') })],
   ['loading', 'a shard is loading', holding({ refusal: 'LOADING' })],
-  ['no keys of clients', "it is empty but for the heartbeats and ElastiCache's key", holding({ keys: 1 }, { keys: 2 })],
+  ['no client keys', "it is empty but for the heartbeats and ElastiCache's key", holding({ keys: 1 }, { keys: 2 })],
   [undefined, 'one shard holds a key of a user', holding({ keys: 1 }, { keys: 3 })],
   ['shard 1 contains no keys', 'one shard lacks even ours', holding({}, { keys: 0 })],
   ['unknown', 'nobody could count the keys of a shard', holding({ keys: 2 }, { keys: undefined })],

@@ -13,7 +13,7 @@ test.each<[action: 'hold' | 'wait', guard: Guard, code: ErrorCode | undefined]>(
   (action, guard, code) => {
     const { name, message } = planChanged(action, { code: guard, reason: 'r' });
     const caught = parseCause({ Error: name, Cause: JSON.stringify({ errorMessage: message }) });
-    expect(caught).toEqual({ code, message: expect.stringMatching(/^the last check [^:]*\. R\.$/) });
+    expect(caught).toEqual({ code, message: expect.stringMatching(/^the final check [^:]*\. R\.$/) });
   },
 );
 

@@ -133,7 +133,7 @@ test.each<[heldBy: string | undefined, told: string, parts: Partial<RunState>]>(
   ['PlanChanged', 'data arrives', stopped('PlanChanged')],
   ['ClaimLost', 'data arrives', { ...stopped('ClaimLost'), ...refused }],
   [undefined, 'Odd: data arrives', stopped('Odd')],
-  ['Unanswered', 'nobody answered', { unapproved: { Error: 'States.Timeout' } }],
+  ['Unanswered', 'was not answered in time', { unapproved: { Error: 'States.Timeout' } }],
   ['ApprovalDeclined', 'not now', { unapproved: { Error: 'ApprovalDeclined', Cause: 'not now' } }],
   ['ApprovalDeclined', 'no reason', { unapproved: { Error: 'ApprovalDeclined' } }],
   ['ClaimRefused', 'run-9', { run: aRun({ claim: 'refused', claimedBy: 'run-9' }) }],

@@ -48,7 +48,7 @@ test.each<[state: string, what: string, parts: Partial<PromotionObservation>, mo
     'pending',
     'the old primary is still PRIMARY',
     asBefore,
-    { code: 'TakesWrites', detail: expect.stringContaining('takes writes already') },
+    { code: 'TakesWrites', detail: expect.stringContaining('already accepts writes') },
   ],
   ['pending', 'there is no primary', { group: answered({ ...groupView(west), members: [] }) }, { code: 'TakesWrites' }],
   ['pending', "the group's API is not responding", { group: failed('dark') }, { code: 'OwnApiUnread' }],

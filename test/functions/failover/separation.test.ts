@@ -89,11 +89,15 @@ test.each<[string, Facts]>([
  */
 test.each<[what: string, told: string, facts: Facts]>([
   ['the policy forbids it', 'policy', { observation: { datastore: sessions } }],
-  ['the cluster left already', 'no Global Datastore', { observation: { member: answered(aloneView(west)) } }],
-  ['the published primary accepts writes', 'takes writes', { observation: { touch: writes } }],
+  [
+    'the cluster left already',
+    'no longer belongs to a Global Datastore',
+    { observation: { member: answered(aloneView(west)) } },
+  ],
+  ['the published primary accepts writes', 'accepts writes', { observation: { touch: writes } }],
   ['its own cluster is unreadable', 'cannot read', { observation: { member: failed('dark') } }],
   ['its group is unreadable', 'cannot read', { observation: { groups: new Map() } }],
-  ['it is PRIMARY', 'is PRIMARY', { evidence: { roles: { ...roles, here: 'PRIMARY' } } }],
+  ['it is PRIMARY', 'is now PRIMARY', { evidence: { roles: { ...roles, here: 'PRIMARY' } } }],
   ['its membership is ending', 'SECONDARY', { observation: groups(member(west, { status: 'disassociated' })) }],
   ['what it publishes is unreadable', 'published', { observation: { published: new Map() } }],
   ['a higher epoch is readable', '3 us-east-1', { evidence: { highestEpoch: { counter: 3, region: east } } }],

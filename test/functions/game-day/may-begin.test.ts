@@ -31,8 +31,8 @@ test.each<[why: string, Partial<GameDayFacts>]>([
   ['the primary is unclear', atHome({ group: answered({ ...groupView(east), members: [] }) })],
   ['the datastore is modifying', atHome({ group: answered({ ...groupView(east), status: 'modifying' }) })],
   ['another run is in progress: a-run', noted({ claim: { owner: 'a-run' } })],
-  ['another game day pauses', noted({ gameDayPause: { until: instant(now + 1) } })],
-  ['there is an outage', noted({ outage: { since: instant(now) } })],
+  ['another game day is pausing', noted({ gameDayPause: { until: instant(now + 1) } })],
+  ['an outage has been in progress', noted({ outage: { since: instant(now) } })],
   [
     'errors is in ALARM',
     { clientAlarms: [{ region: outside, alarm: answered(metricAlarm('errors', { state: 'ALARM' })) }] },
@@ -59,10 +59,10 @@ test.each<[why: string | undefined, Partial<OutageFacts>]>([
   [undefined, { automation: 'approve', datastore: { ...allowing, clientAlarms: [] } }],
   [undefined, { promotedAt: now - 3_600_000, ...noted({ outage: { servedSince: instant(now - 601_000) } }) }],
   ['needs gameDays.outageLimit', { datastore: { ...sessions, gameDays: undefined } }],
-  ['needs a plain game day', { hasPassedGameDay: false }],
+  ['requires a regular game day', { hasPassedGameDay: false }],
   ['the same version', { deployments: [answered('a/1'), answered('a/0')] }],
   ['the same version', { deployments: [failed('dark'), answered(undefined)] }],
-  ['needs reachesOthers in us-west-2 and a client alarm', { datastore: { ...allowing, clientAlarms: [] } }],
+  ['requires reachesOthers in us-west-2 and a client alarm', { datastore: { ...allowing, clientAlarms: [] } }],
   ['cooldown lasts until', { promotedAt: now - 3_599_000 }],
   ['less than ten minutes ago', noted({ outage: { servedSince: instant(now - 599_000) } })],
 ])('an outage does not begin for the reason %s: %#', (why, facts) => {

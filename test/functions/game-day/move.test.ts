@@ -33,7 +33,7 @@ test.each<[isOver: boolean, guard: Guard, before: Partial<Move>, switchNow: InFo
 
 test('a run that cannot read the switch says so in the words that a game day of 0.1.0 matches', () => {
   const { decision } = assessmentOf({ automation: 'unreadable' });
-  expect(decision.reason).toMatch(/^AutomationOff: the automation switch cannot be read/);
+  expect(decision.reason).toMatch(/^AutomationOff: the switch cannot be read/);
 });
 
 test('home holds as AlreadyPrimary: that is tried again only while the other Region still publishes itself', () => {

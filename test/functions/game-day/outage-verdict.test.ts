@@ -68,27 +68,27 @@ test.each<[HeldOutage, boolean, RegExp, boolean]>([
   [
     givenUp('ReplicationWentOn'),
     true,
-    /could not be simulated\n.*could not be simulated: the cause.\nNothing has moved/s,
+    /could not be simulated\n.*could not be simulated: the cause.\nNothing was moved/s,
     false,
   ],
   [
     givenUp('Declined', { isCaughtUp: true }),
     true,
-    /The cache accepts writes.*The cause.\nNo acknowledged write was lost/s,
+    /The cache accepts writes.*The cause.\nNo acknowledged writes were lost/s,
     false,
   ],
   [
     givenUp('Declined'),
     false,
-    /is not known: no test write.*may be real.*Nothing was promoted. Whether the caches kept/s,
+    /Unknown whether clients can write: no test write.*may be real.*Nothing was promoted. It is unknown whether the caches kept/s,
     true,
   ],
   [givenUp('LimitPassed'), true, /A real failover may be delayed in the same way/, true],
-  [promoted({ call }), true, /promotion is still running.*may be lost.*gdf switchover/s, true],
+  [promoted({ call }), true, /promotion has not finished.*may be lost.*gdf switchover/s, true],
   [
     promoted({ fence: { broken: 'a write passed' } }),
     true,
-    /through the parameter in us-west-2 passed.*moves nothing home.*may be lost.*gdf acknowledge/s,
+    /through the parameter in us-west-2 succeeded.*will not fail back.*may be lost.*gdf acknowledge/s,
     true,
   ],
 ])('an outage that leads to no soak fails, and wakes people unless all is well: %#', (held, isServed, text, wakes) => {
@@ -118,7 +118,7 @@ test('the first page says how long writes pause, how to give up, and who started
 test('other pages name the game day while it pauses writes, and for three minutes more', () => {
   const pause = { gameDay: 'a-day', since: at(0), until: at(100), givesUpAt: at(240) };
   expect([99, 100, 281].map((seconds) => gameDayLines(pause, ms(seconds)).join())).toEqual([
-    expect.stringMatching(/causes this outage.* gives up at 12:04:00/),
+    expect.stringMatching(/This outage is caused by game day.* will time out at 12:04:00/),
     expect.stringContaining('Any later outage is real'),
     '',
   ]);
@@ -139,6 +139,6 @@ test('a decline in the pause of a game day is answered without the offer of a fa
 test('no page says that the outage is over while the primary is still paused', () => {
   const gameDay = { pause: { gameDay: 'a-day', since: at(0), until: at(100) }, now: ms(99) };
   expect(composed({ ...judged(passed).page, kind: 'over', gameDay }).line).toMatch(
-    /^Clients cannot write: a game day still/,
+    /^Clients cannot write: a game day is still pausing/,
   );
 });

@@ -26,8 +26,8 @@ const declined = { end: 'Declined', detail: 'the failover was declined' } as con
 
 test.each([
   [says({}), undefined],
-  [says({ refusal: 'NOPERM' }), 'shard 0 answered NOPERM'],
-  [says({ role: 'master' }), 'shard 0 answered as master'],
+  [says({ refusal: 'NOPERM' }), 'shard 0 returned NOPERM'],
+  [says({ role: 'master' }), 'shard 0 returned the role master'],
   [says(), 'a shard is not responding'],
   [failed('dark'), 'could not be paused'],
 ])('the secondary counts as paused only if every shard says so: %#', (result, why) => {
@@ -43,10 +43,10 @@ test('the count after the plug replaces that of the fence, however much the engi
 });
 
 test.each([
-  [says({ ...plugged, changesBefore: { ...changes, count: 8 } }), 'took writes on shard 0'],
-  [says({ role: 'master', refusal: 'OOM' }), 'stops: OOM'],
-  [says({ role: 'master' }), 'gave no count'],
-  [failed('dark'), 'did not take the write'],
+  [says({ ...plugged, changesBefore: { ...changes, count: 8 } }), 'accepted writes on shard 0'],
+  [says({ role: 'master', refusal: 'OOM' }), 'stops replication to the secondary: OOM'],
+  [says({ role: 'master' }), 'did not report its write count'],
+  [failed('dark'), 'did not accept the write'],
 ])('a plug that leaks, or is not confirmed, breaks the fence: %#', (result, why) => {
   expect(plug(result).broken).toContain(why);
 });

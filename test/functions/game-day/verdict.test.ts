@@ -61,7 +61,7 @@ test('the page of a game day that ended in the other Region says what held the r
   expect(composed(page, config).line).toMatch(
     /^Write availability was not checked\. Before the failback, the cache in us-west-2 accepted writes/,
   );
-  expect(page.facts).toContain(`The to us-east-1 did not succeed: ${detail}.`);
+  expect(page.facts).toContain(`The move to us-east-1 did not succeed: ${detail}.`);
   expect(composed(gameDayPage({ report: reported({}), state: passed, region: west }), config).line).toMatch(
     /^The cache accepts writes: us-east-1/,
   );
@@ -72,7 +72,7 @@ test('the page of a failed game day does not deny that the primary may have move
   const state = { ...passed, movedAway, soak: undefined, movedHome: undefined };
   const { line, facts } = composed(gameDayPage({ report: reported(state, west), state, region: west }), config);
   expect(line).toMatch(/not checked: the move to us-west-2 did not succeed\.$/);
-  expect(facts).toContain('The to us-west-2 did not succeed: the run failed: see its execution.');
+  expect(facts).toContain('The move to us-west-2 did not succeed: the run failed: see its execution.');
 });
 
 const failed = { Error: 'TimeoutError' };
@@ -99,7 +99,7 @@ test.each<[string, Partial<GameDayState>, string, RegExp]>([
     'the move home is not over',
     { soak: passed.soak, movedHome: { ...moved, isOver: false, isMoved: false } },
     west,
-    /not known: a run may still move the primary to us-east-1/,
+    /Unknown whether clients can write: a run may still move the primary to us-east-1/,
   ],
 ])('the page of a game day says so if %s, and how to move the primary home', (_, parts, primary, clients) => {
   const state = { ...passed, soak: undefined, movedHome: undefined, ...parts };
@@ -119,7 +119,7 @@ test.each<[what: string, state: Partial<GameDayState>, primary: string, clients:
     { movedHome: degraded },
     east,
     /DNS record may be unable to reach the primary/,
-    /^Repair/,
+    /^Fix the failures/,
   ],
   [
     'stayed away, and wrote there just now',
@@ -128,12 +128,18 @@ test.each<[what: string, state: Partial<GameDayState>, primary: string, clients:
     /^The cache accepts writes: us-west-2/,
     /^Find out/,
   ],
-  ['stayed away, and raised an alarm', { ...stayed, soak: alarmed }, west, /not known: .*errors is in/, /^Find out/],
+  [
+    'stayed away, and raised an alarm',
+    { ...stayed, soak: alarmed },
+    west,
+    /Unknown whether clients can write: .*errors is in/,
+    /^Find out/,
+  ],
   [
     'stayed away, and lost writes',
     { ...stayed, soak: { ...soak, failed: 2 } },
     west,
-    /not known: 2 of 30/,
+    /Unknown whether clients can write: 2 of 30/,
     /^Find out/,
   ],
 ])('the page of a game day that %s says who can write, and what to do', (_, parts, primary, clients, todo) => {
@@ -184,11 +190,15 @@ test.each<[Partial<GameDayState>, string, RegExp]>([
     /^The cache accepts writes/,
   ],
   [{ rollouts: { isOver: true, away: stuck, home: followed } }, 'follow the move away', /^The cache accepts writes/],
-  [{ rollouts: { isOver: true, away: followed, home: stuck } }, 'follow the move home', /not known: web is stuck/],
+  [
+    { rollouts: { isOver: true, away: followed, home: stuck } },
+    'follow the move home',
+    /Unknown whether clients can write: web is stuck/,
+  ],
   [
     { movedHome: undefined },
     'follow the move away',
-    /not known: the ECS services were not confirmed to have picked up the new endpoint/,
+    /Unknown whether clients can write: the ECS services were not confirmed to have picked up the new endpoint/,
   ],
 ])('with ECS services, a game day passes only if they follow both moves: %#', (parts, reason, clients) => {
   const state = { ...passed, ...parts, day: { ...passed.day, hasServices: true as const } };

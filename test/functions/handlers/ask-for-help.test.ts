@@ -80,7 +80,7 @@ test.each<[says: string, what: string, happen: (it: Stage) => unknown]>([
     'the noted call is of another run',
     (it) => afterCall(it, { owner: arnOf('other') }),
   ],
-  ['a promotion may have been called', 'the journal cannot be read', fails('journal.readIncident')],
+  ['a promotion may have been requested', 'the journal cannot be read', fails('journal.readIncident')],
 ])('the page says "%s" if %s', async (says, _, happen) => {
   const it = stage();
   happen(it);
@@ -93,9 +93,9 @@ test('the page of a run that only had to publish its Region tells of no promotio
   afterCall(it, { kind: 'adopt', from: west });
   await ask(it, { run: aRun(), error: { Error: 'PrimaryTakesNoWrites' } });
   expect(it.pages[0]?.body).toContain(
-    'the other Regions will copy the empty cache.\nIf one of them has the data, fail over to it before',
+    'the other Regions will replicate the empty cache.\nIf another Region has the data, fail over to it before',
   );
-  expect(it.pages[0]?.body).not.toMatch(/promotion|failover failed|may still take writes/);
+  expect(it.pages[0]?.body).not.toMatch(/promotion|failover failed|may still be accepting writes/);
 });
 
 test('a run whose note the journal has lost does not deny its promotion', async () => {
@@ -110,11 +110,11 @@ test('a run whose note the journal has lost does not deny its promotion', async 
   };
   const assessment = assessmentOf({ badSince: undefined, confirmations: [confirmation('ownReach', 'up')] });
   await ask(it, { run: aRun(), assessment, promotion, error: { Error: 'PromotionNotCalled' } });
-  expect(it.pages[0]?.body).toMatch(/^Unknown whether clients can write: .* a promotion may have been called/);
+  expect(it.pages[0]?.body).toMatch(/^Unknown whether clients can write: .* a promotion may have been requested/);
   expect(it.pages[0]?.body).toMatch(
     /\nWait until `gdf status sessions` shows us-west-2 as the primary.*accepted the promotion of us-west-2 at /s,
   );
-  expect(it.pages[0]?.body).not.toMatch(/nothing was promoted|failover-global-replication-group/);
+  expect(it.pages[0]?.body).not.toMatch(/did not promote|failover-global-replication-group/);
 });
 
 test('AskForHelp does not release the claim of another run', async () => {

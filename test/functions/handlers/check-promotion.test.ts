@@ -29,7 +29,7 @@ test('a promotion is done once this Region is PRIMARY and every shard takes a wr
   expect(await check(it)).toEqual({
     done: true,
     epoch: { counter: 2, region: west },
-    detail: expect.stringContaining('takes writes'),
+    detail: expect.stringContaining('accepts writes'),
     visibleAt: instant(now),
   });
   expect(incidentOf(it)?.intent?.verifiedAt).toBe(instant(now));

@@ -11,8 +11,8 @@ const announced = { isOver: false, execution: '', attempt: 1 };
 
 test.each([
   ['another run is in progress', { claim: { owner: 'a-run', since, yielding: false } }],
-  ['there is an outage', { outage: { since, told: [], revision: 1 } }],
-  ['another game day pauses', { gameDayPause: { gameDay: 'other', since, until: instant(ago(-10)) } }],
+  ['an outage has been in progress', { outage: { since, told: [], revision: 1 } }],
+  ['another game day is pausing', { gameDayPause: { gameDay: 'other', since, until: instant(ago(-10)) } }],
 ])('a game day that has announced its outage pauses no writes if by then %s', async (why, incident) => {
   const world = stage();
   setIncident(world.ports.journal.incidents, incident);

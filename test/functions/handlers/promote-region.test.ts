@@ -275,11 +275,11 @@ describe('after people approved', () => {
     remember({ lastDelayMs: undefined })(it);
     const run = byHand(['LossAboveLimit']);
     await expect(promote(it, holding(it, run))).rejects.toThrow(
-      /promotion needs an approval\. The override of LossAboveLimit/,
+      /promotion requires approval\. The override of LossAboveLimit/,
     );
     const { answer, state } = await asked(it, run);
     await expect(promote(it, state({ ...answer, approvedBy: ' ADA ' }))).rejects.toThrow(
-      'somebody else must approve it',
+      'someone else must approve it',
     );
     expect(it.hooks.changes).toEqual([]);
     expect(await promote(it, state())).toMatchObject({ outcome: 'requested' });

@@ -91,7 +91,7 @@ test('if the journal is unreadable in an outage, people are told every hour what
   it.hooks.before('journal.readIncident', () => {});
   it.reality.dark.clear();
   await minutes(4);
-  expect(it.pages.slice(1)).toMatchObject([{ subject: 'OK: sessions in us-west-2: ServiceUnavailable is over' }]);
+  expect(it.pages.slice(1)).toMatchObject([{ subject: 'OK: sessions in us-west-2: ServiceUnavailable resolved' }]);
 });
 
 test('a pass that has seen clients served, and then fails, does not observe a second time', async () => {

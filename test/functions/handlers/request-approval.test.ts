@@ -14,7 +14,7 @@ test('people get the commands for both answers, and the journal keeps the questi
   const it = stage();
   expect(await ask(it)).toEqual({ askedPeople: true });
   expect(it.pages).toMatchObject([
-    { subject: 'APPROVE? sessions in us-west-2, outage of 2026-11-23 11:58Z: make us-west-2 the primary' },
+    { subject: 'APPROVE? sessions in us-west-2, outage at 2026-11-23 11:58Z: make us-west-2 the primary' },
   ]);
   const [{ body } = { body: '' }] = it.pages;
   for (const answer of ['success', 'failure'])
@@ -48,7 +48,7 @@ test('in a game day, people are asked to answer before it gives up', async () =>
 });
 
 test.each([
-  ['shard 1 is dead', 'approve it. Their reason: shard 1 is dead.\n'],
+  ['shard 1 is dead', 'approve it. Reason given: shard 1 is dead.\n'],
   ['YOUR REASON', 'approve it.\n'],
 ])('the second person reads the reason "%s" only if it is one', async (reason, line) => {
   const it = stage();

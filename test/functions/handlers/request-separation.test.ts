@@ -47,7 +47,7 @@ test('whoever starts a run without a name is asked about the separation too', as
   const it = stage();
   await ask(it, {}, holding(it, aRun({ trigger: 'manual', requestedBy: undefined })));
   expect(it.pages[0]?.subject).toMatch(/^APPROVE\?/);
-  expect(it.pages[0]?.body).not.toContain('Somebody else');
+  expect(it.pages[0]?.body).not.toContain('a different person');
 });
 
 test('RequestSeparation asks nobody unless CheckPromotion allowed it and this run has the claim', async () => {

@@ -145,7 +145,7 @@ test.each<[string, unknown]>([
 test('a manual run must be approved by somebody other than the person who started it', async () => {
   const it = stuck();
   const run = aRun({ trigger: 'manual', requestedBy: 'ada' });
-  await expect(separate(it, { run })).rejects.toMatchObject({ message: expect.stringContaining('somebody else') });
+  await expect(separate(it, { run })).rejects.toMatchObject({ message: expect.stringContaining('someone else') });
   await separate(it, { run, answer: { ...approved, approvedBy: 'grace' } });
   expect(called(it)).toHaveLength(1);
 });

@@ -45,7 +45,7 @@ const noting = (region: string, parts: Partial<Incident>) => ({
 
 test.each([
   ['served', 'a test write to us-east-1 succeeded', [reportOf(west), reportOf(east)]],
-  ['unknown', 'not every shard has taken a write for 30 min', [reportOf(west), reportOf(east, full)]],
+  ['unknown', 'some shards have not accepted a write for 30 min', [reportOf(west), reportOf(east, full)]],
   ['unserved', 'not every shard in us-east-1 accepts writes', [reportOf(west, refusedAt(5000)), reportOf(east, full)]],
   ['unknown', 'when it was last reached', [reportOf(west, refusedAt(15_000))]],
   ['unserved', 'us-west-2 cannot reach us-east-1', [reportOf(west, { ...stopped, primaryReachedAt: now - 55_000 })]],
@@ -53,8 +53,8 @@ test.each([
   ['served', 'data arrived from us-east-1', [reportOf(west), { ...lost, group: reportOf(east).group }]],
   ['unserved', 'no data has arrived for 60 s', [lost, reportOf(west, stopped)]],
   // What a secondary saw some seconds ago proves nothing if the primary's Region does not answer.
-  ['unknown', 'from cannot reach us-east-1 here', [lost, reportOf(west)]],
-  ['unknown', 'no health check ran lately', [reportOf(east, { lookedAt: now - 90_000 })]],
+  ['unknown', 'us-east-1 is unreachable from here', [lost, reportOf(west)]],
+  ['unknown', 'no health check has run recently', [reportOf(east, { lookedAt: now - 90_000 })]],
   [
     'unknown',
     'us-west-2 is taking over from us-east-1',
@@ -63,17 +63,17 @@ test.each([
   // People promoted us-west-2, and ElastiCache does not show it yet.
   [
     'unknown',
-    'what moves there may be its own writes',
+    'its changes may be local writes',
     [
       { ...lost, group: reportOf(east).group },
       reportOf(west, { shards: [{ shard: '0', offsetMovedAt: now - 5000, isWritable: true }] }),
     ],
   ],
-  ['unknown', 'journal of us-east-1 could not be read', [{ ...reportOf(east), probe: dark }]],
+  ['unknown', 'journal in us-east-1 could not be read', [{ ...reportOf(east), probe: dark }]],
   ['unknown', 'us-east-1 reports us-east-1 as the primary', [reportOf(east), { ...ledWest, probe: dark }]],
   ['unknown', 'no published endpoint can be read', [lost]],
   ['unknown', 'nothing has been published yet', [{ ...reportOf(east), published: answered(undefined) }]],
-  ['served', 'a test write to the separated us-west-2 succeeded', [reportOf(east), separated]],
+  ['served', 'a test write to the separated cluster in us-west-2 succeeded', [reportOf(east), separated]],
   ['unknown', 'no test write succeeded there', [{ ...separated, probe: reportOf(west).probe }]],
   ['unknown', 'no data has been received yet', [reportOf(west, { shards: [{ shard: '0' }] })]],
   ['unknown', 'no data has arrived for 60 s', [reportOf(west, { ...stopped, badSince: undefined })]],

@@ -26,7 +26,7 @@ test.each<[what: string, promotedAt: string | undefined, facts: Partial<Evidence
   const state = { run: aRun({ trigger: 'manual' }), assessment: assessmentOf(facts), promotion };
   const page = ended({ outcome: 'adopted', epoch, promotedAt }, {}, { state });
   expect(page.facts.flatMap(statementsIn).some(({ code }) => code === 'LossOpen')).toBe(warns);
-  expect(messageOf(page).body.includes('hold its next apply')).toBe(moves);
+  expect(messageOf(page).body.includes('review the plan before the next apply')).toBe(moves);
 });
 
 test('a run without an assessment warns of the promotion that it has published', () => {

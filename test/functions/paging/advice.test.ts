@@ -103,7 +103,9 @@ test('a refused login leads to the secret, and to no failover', () => {
 });
 
 test('a write that fails in the Region of the primary rules out a mere cut link', () => {
-  const warns = [heldAfter(undefined), heldAfter('FailsThere')].map(({ facts }) => /only the link/.test(facts.join()));
+  const warns = [heldAfter(undefined), heldAfter('FailsThere')].map(({ facts }) =>
+    /only a network partition/.test(facts.join()),
+  );
   expect(warns).toEqual([true, false]);
 });
 
@@ -273,7 +275,7 @@ test.each<[mode: Run['mode'], cooldowns: number]>([
   const outcome = heldBy('DataUnknown', { outcome: 'lossy', promotedAt: '2026-11-23T12:00:00.000Z' });
   const state = { run: aRun({ mode }), assessment: assessmentOf() };
   const { facts } = composed(outcomePage({ outcome, state, availability: clients('served'), cooldownSeconds: 600 }));
-  expect(facts).toContainEqual(saying('hold its next apply'));
+  expect(facts).toContainEqual(saying('review the plan before the next apply'));
   expect(facts.filter((fact) => printed(fact).includes('until 12:10:00 UTC'))).toHaveLength(cooldowns);
 });
 
@@ -287,7 +289,7 @@ test.each<[fewerWakes: boolean, expected: object]>([
   const page = outcomePage({ outcome, state, availability: clients('unserved'), fewerWakes });
   expect({ wakes: page.wakes, ends: page.ends }).toEqual(expected);
   expect(page.details).toEqual([]);
-  expect(page.facts).toContainEqual(expect.stringContaining('you are asked again after'));
+  expect(page.facts).toContainEqual(expect.stringContaining('you will be asked again after'));
 });
 
 const stillArriving = { guard: 'DataStillArriving', reason: 'the last data arrived 0 s ago' } as const;
@@ -321,7 +323,7 @@ test('a primary whose own Region cannot write to it is not said to take writes',
     lossLines(assessmentOf({ confirmations }).evidence)
       .map((line) => printed(line))
       .join();
-  expect([lossWith(), lossWith(failsThere)].map((line) => line.includes('may still take writes'))).toEqual([
+  expect([lossWith(), lossWith(failsThere)].map((line) => line.includes('may still be accepting writes'))).toEqual([
     true,
     false,
   ]);

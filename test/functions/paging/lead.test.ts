@@ -12,7 +12,7 @@ import { east, endpointOf, instant, now, sessions, west } from '../../support/se
 import { intent } from '../../support/standing.ts';
 import { cache } from './a-page-of-each-kind.ts';
 
-const served = { state: 'served', detail: 'a test write passed' } as const;
+const served = { state: 'served', detail: 'a test write succeeded' } as const;
 const record = 'sessions.example.internal';
 const takeover = { name: 'cache.example.internal', region: west, endpoint: endpointOf(west) };
 const web = { cluster: 'production', service: 'web' };
@@ -63,7 +63,7 @@ test('only the lead says that there is nothing to do, or names the setting of a 
       words.test(readFileSync(join(root, file), 'utf8').replace(/\/\*[\s\S]*?\*\/|\/\/ .*/g, '')),
     );
   expect(saying(/Nothing to do/)).toEqual(['functions/paging/lead/lead.ts']);
-  expect(saying(/names no (such )?path/)).toEqual(['functions/paging/lead/reach.ts']);
+  expect(saying(/does not declare (one|a path)/)).toEqual(['functions/paging/lead/reach.ts']);
 });
 
 const dnsIs = (state: 'right' | 'following' | 'elsewhere') => ({
@@ -72,8 +72,8 @@ const dnsIs = (state: 'right' | 'following' | 'elsewhere') => ({
 });
 
 test.each<[Verdict, string]>([
-  [served, 'The cache accepts writes: a test write passed.'],
-  [{ ...served, isDoubtful: true }, 'The cache accepted writes at the last check: a test write passed.'],
+  [served, 'The cache accepts writes: a test write succeeded.'],
+  [{ ...served, isDoubtful: true }, 'The cache accepted writes at the last check: a test write succeeded.'],
   [{ state: 'unserved', detail: 'it is full.' }, 'Clients cannot write: it is full.'],
   [
     { state: 'unserved', detail: 'why', where: west },
@@ -86,12 +86,12 @@ test.each<[Verdict, string]>([
   [{ state: 'unaffected' }, 'Clients are not currently affected.'],
   [
     { state: 'earlier', when: 'At first', writer: east, dns: dnsIs('elsewhere') },
-    `Write availability was not checked. At first, the cache in us-east-1 accepted writes. Clients of ${record} cannot reach the primary: DNS points to another host.`,
+    `Write availability was not checked. At first, the cache in us-east-1 accepted writes. Clients that use ${record} cannot reach the primary: DNS points to another host.`,
   ],
 ])('the verdict %j is: %s', (clients, line) => expect(clientsLine(clients)).toBe(line));
 
 const exceptionsOf = (parts: Partial<Verdict>, of: Parameters<typeof leadOf>[1] = sessions): string =>
-  leadOf({ clients: { ...served, ...parts } as Verdict }, of).line.replace(/^.*?passed\. ?/, '');
+  leadOf({ clients: { ...served, ...parts } as Verdict }, of).line.replace(/^.*?succeeded\. ?/, '');
 
 test.each<[Partial<Verdict>, string]>([
   [{ dns: dnsIs('right') }, ''],
@@ -123,7 +123,7 @@ test.each<[Partial<Verdict>, string]>([
   ],
   [
     { services: [{ region: east, state: 'unknown', isSilent: true }] },
-    'Whether the ECS services in us-east-1 follow is not known.',
+    'Unknown whether the ECS services in us-east-1 have picked up the new endpoint.',
   ],
 ])('a group gets a sentence if something was found about it: %j', (parts, words) =>
   expect(exceptionsOf(parts)).toBe(words),
@@ -150,8 +150,8 @@ const linesOf = (known: Partial<Known>, of = sessions): string[] => {
 
 test.each<[string, Partial<Known>, RegExp[]]>([
   ['no task', {}, [/^No action is needed.*gdf status sessions$/]],
-  ['a verdict that is no proof', { clients: { state: 'unknown', detail: 'why' } }, [/^Find out first/]],
-  ['two open problems', { open: ['A', 'B'] }, [/^Still open: A, B\\. Follow the instructions in their pages/]],
+  ['a verdict that is no proof', { clients: { state: 'unknown', detail: 'why' } }, [/^First find out/]],
+  ['two open problems', { open: ['A', 'B'] }, [/^Still open: A, B\. Follow the instructions in their pages/]],
   ['a move', { move: done }, [/^Restart your applications/, /Terraform/]],
   [
     'a move with its own advice on clients',
@@ -181,7 +181,9 @@ test('the copy of a datastore has no clients, so its status needs no verdict to 
 test.each(['offered', 'done'] as const)('a move that is %s names the services, and promises no restart', (stage) => {
   const { line, notes } = leadOf({ clients: served, move: { ...done, stage } }, withAll);
   expect(line.includes('The listed ECS services were not checked')).toBe(stage === 'done');
-  expect([line, ...notes.map(printed)].join()).toMatch(/a new host only with a restart.*production\/web in us-west-2/);
+  expect([line, ...notes.map(printed)].join()).toMatch(
+    /need a restart to pick up (a|the) new endpoint.*production\/web in us-west-2/,
+  );
 });
 
 test('a run whose Region another one has replaced advises no restart towards its own', () => {

@@ -62,8 +62,8 @@ const told = async (minutes: string, endPagedIn?: number): Promise<string> => {
 test.each<[rule: string, minutes: string, sent: string, endPagedIn?: number]>([
   ['a difference is paged at once, and every hour', 'A'.repeat(122), '0 A, 60 A, 120 A'],
   ['a finding is paged once a day', 'd'.repeat(25 * 60), '0 NobodyIsPaged, 1440 NobodyIsPaged'],
-  ['the end is paged once, in the third pass without the problem', 'A------', '0 A, 3 A is over'],
-  ['after its end a problem is new', 'A---A', '0 A, 3 A is over, 4 A'],
+  ['the end is paged once, in the third pass without the problem', 'A------', '0 A, 3 A resolved'],
+  ['after its end a problem is new', 'A---A', '0 A, 3 A resolved, 4 A'],
   ['differences that take turns are each paged once', 'AB'.repeat(20), '0 A, 1 B'],
   ['a difference that comes and goes is paged once', 'A-'.repeat(20), '0 A'],
   ['what passes by itself is not paged', 'aa-aa----', ''],
@@ -75,16 +75,16 @@ test.each<[rule: string, minutes: string, sent: string, endPagedIn?: number]>([
   [
     'stopped replication is paged without an alarm',
     'rrrrrr------',
-    '5 ReplicationStopped, 11 ReplicationStopped is over',
+    '5 ReplicationStopped, 11 ReplicationStopped resolved',
   ],
   ['replication that stops again and again is paged once', 'rr----'.repeat(5), '6 ReplicationStopped'],
   ['short stops that lie far apart are not', 'rr------'.repeat(5), ''],
-  ['an end waits while clients may be unable to write', `A${'x'.repeat(20)}-`, '0 A, 21 A is over'],
-  ['an end is owed even if the problem was back for a moment', `aaa${'x'.repeat(20)}a---`, '2 a, 26 a is over'],
-  ['an end waits for a difference that is about to be paged', 'A--bbb', '0 A, 5 b, 5 A is over'],
-  ['the end of an outage covers what ended with it', 'A---', '0 A, 3 quietly A is over', 0],
-  ['an end that the pager refuses is sent in the next pass', 'A--?--', '0 A, 4 quietly A is over', 0],
-  ['but not what lasted longer', 'AA---', '0 A, 4 A is over', 0],
+  ['an end waits while clients may be unable to write', `A${'x'.repeat(20)}-`, '0 A, 21 A resolved'],
+  ['an end is owed even if the problem was back for a moment', `aaa${'x'.repeat(20)}a---`, '2 a, 26 a resolved'],
+  ['an end waits for a difference that is about to be paged', 'A--bbb', '0 A, 5 b, 5 A resolved'],
+  ['the end of an outage covers what ended with it', 'A---', '0 A, 3 quietly A resolved', 0],
+  ['an end that the pager refuses is sent in the next pass', 'A--?--', '0 A, 4 quietly A resolved', 0],
+  ['but not what lasted longer', 'AA---', '0 A, 4 A resolved', 0],
 ])('%s', async (...[, minutes, sent, endPagedIn]) => {
   expect(await told(minutes, endPagedIn)).toBe(sent);
 });

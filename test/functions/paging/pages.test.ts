@@ -113,8 +113,8 @@ test.each<[what: string, page: ReturnType<typeof ask>, facts: string[]]>([
     ['unknown', 'LossAbove', 'ada'],
   ],
   ['the loss to expect', ask({ target: known }), ['it is empty', 'about 2 s', '11:59:00']],
-  ['a loss of all keys', ask({ target: { ...known, faultCodes: ['NoKeys'] } }), ['loss: all that is']],
-  ['a loss that grows', ask({ badSince: undefined }), ['may still take writes']],
+  ['a loss of all keys', ask({ target: { ...known, faultCodes: ['NoKeys'] } }), ['loss: everything that is']],
+  ['a loss that grows', ask({ badSince: undefined }), ['may still be accepting writes']],
   ['a separation', ask({}, { action: 'separate', detail: 'it is late' }), ['It is late', 'cannot be undone', east]],
   ['one from an unknown primary', ask({ roles: unseen }, { action: 'separate', run: byNobody }), ['cannot be undone']],
 ])('a question to people has the commands for both answers: %s', (_, { asked, body }, facts) => {
@@ -184,8 +184,8 @@ const decisions = (facts: Partial<Evidence>, run = aRun()): string[] => {
 test.each<[risks: string[], what: string, ownReach: Verdict, primaryApi: Verdict, clientView: Verdict]>([
   [[], 'the primary Region is down', 'down', 'down', 'down'],
   [['waiting'], 'only its cache is down', 'down', 'up', 'down'],
-  [['a failover'], 'only replication is broken', 'up', 'up', 'up'],
-  [['a failover', 'waiting'], 'the link or the cache may be down', 'down', 'up', 'unknown'],
+  [['failing over'], 'only replication is broken', 'up', 'up', 'up'],
+  [['failing over', 'waiting'], 'the link or the cache may be down', 'down', 'up', 'unknown'],
 ])('people who decide read the risks of %j if %s', (risks, _, ...[reach, api, clients]) => {
   const confirmations = [
     confirmation('ownReach', reach),
@@ -196,7 +196,7 @@ test.each<[risks: string[], what: string, ownReach: Verdict, primaryApi: Verdict
 });
 
 test('a Region that is not preferred sends people to the preferred one, unless that cannot act or they chose', () => {
-  const defers = (body: string) => body.includes(`Check first for a page from ${outside}`);
+  const defers = (body: string) => body.includes(`First check for a page from ${outside}`);
   expect(decisions({ preferred: outside }).map(defers)).toEqual([true, true]);
   expect(decisions({ preferred: outside, preferredUnable: 'it is dark' }).map(defers)).toEqual([false, false]);
   expect(decisions({ preferred: outside }, byHand).map(defers)).toEqual([false, false]);
@@ -210,8 +210,8 @@ test.each([
     badSince: ago(120),
     target: { faults: [], lossBoundMs, recoveryPoint: ago(520) },
   };
-  for (const body of decisions(facts)) expect(body.includes('may be far smaller')).toBe(isDoubted);
-  expect(ask(facts).body).toMatch(/Expected loss: about 400 s \(6\.7 min\).*LossAboveLimit: up to 400 s/s);
+  for (const body of decisions(facts)) expect(body.includes('may be much smaller')).toBe(isDoubted);
+  expect(ask(facts).body).toMatch(/Expected loss: about 6\.7 min.*LossAboveLimit: up to 6\.7 min/s);
 });
 
 test('the page of an approved failover lists its objections as overridden', () => {
@@ -229,7 +229,7 @@ test('the page of a held run lists each objection, and the request that override
     overrideWith,
   });
   expect(requestsIn(page)).toMatchObject([{ override: ['DataUnknown'] }]);
-  for (const fact of ['DataUnknown: not read', 'TargetUnfit: empty', 'somebody else must approve'])
+  for (const fact of ['DataUnknown: not read', 'TargetUnfit: empty', 'a second person must approve'])
     expect(page.body).toContain(fact);
   expect(requestsIn(ended({ outcome: 'held', heldBy: 'ClaimLost' }))).toEqual([]);
   const plan = [{ call: 'c', before: 'b', after: 'a' }];
@@ -263,7 +263,7 @@ test('the page of a failover has its figures, the open tasks, and the command th
     { ...published, degraded: ['the DNS record stays'], rtoMs: 31_000, rpoBoundMs: 800, recoveryPoint: instant(point) },
     [east],
   );
-  for (const fact of ['about 31 s', 'last 1 s', '11:59:00 UTC', 'The DNS record stays.'])
+  for (const fact of ['about 31 s', 'About 1 s of acknowledged writes', '11:59:00 UTC', 'The DNS record stays.'])
     expect(page.body).toContain(fact);
   expect(page.subject).toContain('DEGRADED');
   const [, region, value = ''] = acknowledgementIn(page);
@@ -275,7 +275,7 @@ test('the page of a failover says that Reconcile repeats the DNS change, and not
   const verification = { verifiedAt: instant(now), differences: ['d'] };
   const repeats = (differenceCodes?: ['RecordNotChanged']) =>
     ended({ ...published, degraded: ['d'] }, [], { verification: { ...verification, differenceCodes } }).body.includes(
-      'Reconcile tries again',
+      'Reconcile will retry',
     );
   expect([repeats(['RecordNotChanged']), repeats()]).toEqual([true, false]);
 });
@@ -298,10 +298,10 @@ const failed = { failed: { Error: 'Superseded' } };
 const changed = { outcome: 'changed' as const };
 const half = { intent: called, state: { publication: [failed, changed] } } satisfies Parameters<typeof help>[0];
 test.each<[done: RegExp, parts: Parameters<typeof help>[0]]>([
-  [/promoted nothing and published nothing/, {}],
+  [/did not promote or publish anything/, {}],
   [/journal cannot be read/, { intent: 'unreadable' }],
   [/Promotion of us-west-2.*epoch 2 .*\n.*none has passed.*\n.*not changed.*\n.*not changed/, { intent: called }],
-  [/was the primary already/, { intent: { ...called, kind: 'adopt' } }],
+  [/was already the primary/, { intent: { ...called, kind: 'adopt' } }],
   [/Separation of us-west-2: the call at 12:00:00/, { intent: { ...called, separateCalledAt: instant(now) } }],
   [/passed at 11:58.*\n.*published at 12:00/, { intent: { ...called, verifiedAt: outage, publishedAt: instant(now) } }],
   [/Parameter: failed \(Superseded\).\n.*record: changed/, half],
@@ -329,7 +329,7 @@ test('after a promotion call, a call for help does not use older evidence to say
 
 test('after a switchover that was taken back, the page does not call this Region the primary', () => {
   const { body } = help({ intent: { ...called, verifiedAt: instant(now) }, error: { Error: 'AnotherRegionPromoted' } });
-  expect(body).toMatch(/^Unknown whether clients can write: us-west-2 took writes, and another Region is/);
+  expect(body).toMatch(/^Unknown whether clients can write: us-west-2 accepted writes, but another Region is/);
 });
 
 test.each<[words: string, confirmations: Evidence['confirmations'] | undefined]>([
@@ -345,8 +345,10 @@ test.each<[words: string, confirmations: Evidence['confirmations'] | undefined]>
 test('a promotion that Reconcile finished says if the new primary came back empty', () => {
   const page = (lost?: string): string =>
     messageOf(finishedPage({ name: datastore, datastore: sessions, here: west, readAt: now }, called, lost)).body;
-  expect(page()).toContain('hold its next apply');
-  expect(page('it contains no client keys')).toMatch(/Repopulate the cache.*is lost: it contains no client keys/s);
+  expect(page()).toContain('review the plan before the next apply');
+  expect(page('it contains no client keys')).toMatch(
+    /came back empty\. Repopulate it.*has lost its data: it contains no client keys/s,
+  );
 });
 
 test('a call for help has the cause, the remedy and the request to try again', () => {
@@ -429,7 +431,7 @@ test('a Region that cannot read its own role assesses no promotion of itself', (
 
 test.each<[advice: string, state: Availability['state'], preferred: string, published: string]>([
   ['Decide whether to fail over', 'unserved', west, east],
-  ['Check first for a page from eu-central-1', 'unserved', 'eu-central-1', east],
+  ['First check for a page from eu-central-1', 'unserved', 'eu-central-1', east],
   ['First find out whether clients can write', 'unknown', west, east],
   ['point clients to us-east-1', 'unserved', west, west],
 ])(
@@ -491,7 +493,7 @@ test('without a confirmation, a page names no limit of the loss, and the risks o
   const { body } = messageOf(
     unservedPage({ ...facts, decision, evidence: { ...evidence, confirmations: [] }, availability }),
   );
-  expect(body).toMatch(/Expected loss: unknown.*\nRisk of a failover.*\nRisk of waiting/);
+  expect(body).toMatch(/Expected loss: unknown.*\nRisk of failing over.*\nRisk of waiting/);
 });
 
 test.each([
@@ -513,8 +515,8 @@ test.each([
 });
 
 test.each([
-  ['does not show the new roles yet', {}],
-  ['showed the new roles at 12:00:00 UTC', { rolesShownAt: instant(now) }],
+  ['does not report the new roles yet', {}],
+  ['reported the new roles at 12:00:00 UTC', { rolesShownAt: instant(now) }],
 ])('after a publication ahead of the API, the page says that ElastiCache %s', (words, parts) => {
   const check = { done: true, epoch: { counter: 2, region: west }, detail: 'd', isAhead: true as const, ...parts };
   expect(ended({}, [], { check }).body).toContain(words);

@@ -15,7 +15,7 @@ const parameters = (own: unknown, other: unknown) =>
   ]) as Seen['published'];
 
 const [old, promoted] = [answer(recordOf(east, 1)), answer(recordOf(west, 2))];
-const served = { state: 'served', detail: 'a test write passed' } as const;
+const served = { state: 'served', detail: 'a test write succeeded' } as const;
 const rowWith = (parts: Partial<Seen>) =>
   primaryRow({ here: west, name: 'sessions', published: parameters(old, old), availability: served, ...parts });
 
@@ -25,7 +25,7 @@ test('a row is ok if all sources name one primary, and clients are served', () =
     state: 'ok',
     primary: east,
     doubts: 'none',
-    clients: 'The cache accepts writes: a test write passed.',
+    clients: 'The cache accepts writes: a test write succeeded.',
     epoch: '1 us-east-1',
   });
 });
@@ -41,17 +41,17 @@ test.each<[string, Partial<Seen>, object]>([
   [
     'two Regions publish themselves',
     { published: parameters(promoted, old) },
-    { primary: 'us-west-2, DISPUTED', doubts: 'the parameter in us-east-1 names us-east-1' },
+    { primary: 'us-west-2, DISPUTED', doubts: 'the parameter in us-east-1 reports us-east-1' },
   ],
   [
     'ElastiCache reports another primary',
     { groups: new Map([[west, answer(groupView(west))]]) },
-    { primary: 'us-east-1, DISPUTED', doubts: 'ElastiCache in us-west-2 names us-west-2' },
+    { primary: 'us-east-1, DISPUTED', doubts: 'ElastiCache in us-west-2 reports us-west-2' },
   ],
   [
     'a Region that is cut off has heard of its successor',
     { here: east, published: parameters(dark, old), successor: { epoch: { counter: 2, region: west } } },
-    { primary: 'us-east-1, DISPUTED', doubts: 'epoch 2 names us-west-2; could not read a parameter in us-west-2' },
+    { primary: 'us-east-1, DISPUTED', doubts: 'epoch 2 reports us-west-2; could not read a parameter in us-west-2' },
   ],
   [
     'a Region that is cut off still takes writes',
@@ -67,7 +67,7 @@ test.each<[string, Partial<Seen>, object]>([
   [
     'no endpoint is published here',
     { published: parameters(answer(undefined), old), availability: undefined },
-    { primary: 'unknown', epoch: 'unknown', clients: expect.stringContaining('not known') },
+    { primary: 'unknown', epoch: 'unknown', clients: expect.stringContaining('Unknown whether') },
   ],
 ])('a row asks for attention if %s', (_, parts, row) => {
   expect(rowWith(parts)).toMatchObject({ state: 'ATTENTION', ...row });

@@ -43,21 +43,21 @@ const expectWords = (...[, page, { subject = /./, todo = '', has = '', lacks = '
 
 const here = { datastore: 'sessions', region: west };
 const inOutage = { ...here, outage: instant(ago(120)) };
-const served: Availability = { state: 'served', detail: 'it takes writes' };
-const unserved: Availability = { state: 'unserved', detail: 'no answer' };
+const served: Availability = { state: 'served', detail: 'a test write succeeded' };
+const unserved: Availability = { state: 'unserved', detail: 'us-west-2 cannot reach us-east-1' };
 const unknown: Availability = { state: 'unknown', detail: 'no check' };
 const stranded: Availability = {
   ...served,
   dns: { endpoint: 'new.host', record: { name: 'a.name', state: 'elsewhere' } },
 };
-const forDns = 'Point the clients of a.name to new.host';
+const forDns = 'Point the clients that use a.name to new.host';
 const secondary: Evidence['roles'] = { here: 'SECONDARY', primary: east, disagree: [] };
 const changing = (calledAt?: number) => ({ change: { status: 'modifying', since: now, calledAt } });
 
 test.each<[line: string, Partial<Availability>]>([
-  ['The cache accepted writes at the last check: it takes writes.', { isDoubtful: true }],
+  ['The cache accepted writes at the last check: a test write succeeded.', { isDoubtful: true }],
   [
-    'at the last check: it takes writes. Clients that read only the parameter in us-east-1 cannot reach',
+    'at the last check: a test write succeeded. Clients that read only the parameter in us-east-1 cannot reach',
     { isDoubtful: true, misled: [east] },
   ],
 ])('line 1 says "%s" for %j', (line, parts) => {
@@ -73,9 +73,9 @@ test.each<Row>([
   [
     'a reminder',
     difference('NoStandby', served, true),
-    { has: 'writes. The problem: no standby Region is responding.\n' },
+    { has: 'succeeded. Problem: no standby Region is responding.\n' },
   ],
-  ['an error', difference('AccessDenied', served), { has: 'The problem: Reconcile failed with AccessDenied.\n' }],
+  ['an error', difference('AccessDenied', served), { has: 'Problem: Reconcile failed with AccessDenied.\n' }],
   ['an unchanged DNS record', difference('RecordNotChanged', stranded), { todo: forDns }],
   [
     'a reminder while DNS clients cannot write',
@@ -88,9 +88,13 @@ test.each<Row>([
     settled(['NoStandby'], ['RunAtWork']),
     { todo: 'Still open: RunAtWork. Follow the instructions in its' },
   ],
-  ['its end, beside two', settled(['NoStandby'], ['RunAtWork', 'ManyShards']), { has: 'their pages' }],
+  [
+    'its end, beside two',
+    settled(['NoStandby'], ['RunAtWork', 'ManyShards']),
+    { has: 'the instructions in their pages' },
+  ],
   ['its end, while DNS clients cannot write', settled(['NoStandby'], [], stranded), { todo: forDns }],
-  ['the end of an error', settled(['AccessDenied']), { has: 'It works again' }],
+  ['the end of an error', settled(['AccessDenied']), { has: 'Reconcile has recovered' }],
   [
     'the end of a failed run',
     runFailedPage({ ...here, availability: served, failure: 'X' }),
@@ -107,19 +111,19 @@ test.each<Row>([
   [
     'an emptied cache',
     over({ emptied: 'the cache' }),
-    { subject: /^OK: .* but the cache is empty$/, todo: 'Fill the cache' },
+    { subject: /^OK: .* but the cache is empty$/, todo: 'The cache came back empty. Repopulate it' },
   ],
   [
     'the same, with DNS elsewhere',
     over({ emptied: 'the cache', availability: stranded }),
-    { todo: 'Fill the', has: forDns },
+    { todo: 'The cache came back empty', has: forDns },
   ],
-  ['a separation', over({ remaining: ['Separated'] }), { todo: 'Keep clients away', has: '2. Create a new Global' }],
-  ['emptied shards', emptiedPage(emptied), { subject: /^DATA LOST: .* 2 of 3 shards/, has: 'keys of shard 0, 2 were' }],
+  ['a separation', over({ remaining: ['Separated'] }), { todo: 'Keep clients off', has: '2. Create a new Global' }],
+  ['emptied shards', emptiedPage(emptied), { subject: /^DATA LOST: .* 2 of 3 shards/, has: 'shard 0, 2 had lost all' }],
   [
     'a loss that may be a flush or a restart',
     emptiedPage({ ...emptied, isCauseOpen: true }),
-    { subject: /lost keys$/, has: 'does not show why', lacks: 'were gone' },
+    { subject: /lost keys$/, has: 'The cause is unknown', lacks: 'had lost all' },
   ],
   [
     'emptied shards with backups',
@@ -132,7 +136,7 @@ test.each<Row>([
       { name: 'sessions', datastore: sessions, here: west, readAt: now },
       intent(2, { kind: 'switchover', fence: aFence }),
     ),
-    { subject: /^SWITCHED OVER/, has: 'took since about 11:59:20 UTC', lacks: 'approval' },
+    { subject: /^SWITCHED OVER/, has: 'acknowledged after about 11:59:20 UTC', lacks: 'approval' },
   ],
 ])('the page after an outage: %s', expectWords);
 
@@ -158,7 +162,7 @@ test.each<Row>([
   ['another change is under way', down(changing()), { subject: /change in progress$/ }],
   ['people declined', down({}, { declinedAt: instant(now) }), { has: 'The failover was declined at 12:00:00' }],
   ['they declined in an earlier outage', down({}, { declinedAt: instant(ago(121)) }), { lacks: 'declined' }],
-  ['another Region comes first', down({ preferred: outside }), { todo: `Check first for a page from ${outside}` }],
+  ['another Region comes first', down({ preferred: outside }), { todo: `First check for a page from ${outside}` }],
   [
     'our login is refused',
     down(cooling, { beside: { ...nothingBeside, unread: 'WRONGPASS' }, availability: unknown }),
@@ -174,11 +178,15 @@ test.each<Row>([
     down(cooling, { beside: { ...nothingBeside, unread: 'WRONGPASS' } }),
     { todo: 'Repair the cache', lacks: 'gdf failover' },
   ],
-  ['a test write fails in the primary Region', down({ confirmations: [failsThere] }), { has: 'not counted' }],
+  [
+    'a test write fails in the primary Region',
+    down({ confirmations: [failsThere] }),
+    { has: 'does not count as a confirmation' },
+  ],
   [
     'no primary is known',
     down({ roles: { ...secondary, primary: undefined }, preferred: undefined, confirmations: [] }),
-    { has: 'clients in the primary Region still write' },
+    { has: 'clients in the primary Region are still writing' },
   ],
   [
     'Reconcile fails in the primary Region',
@@ -208,10 +216,10 @@ test.each<Row>([
     closed({ ...declined, run: aRun(byHand) }, { availability: stranded }),
     { todo: forDns },
   ],
-  ['nobody knows who can write', held(cooling, {}, { availability: unknown }), { todo: 'Find out first' }],
-  ['the same, and a person asked', held(noOutageSeen, byHand, { availability: unknown }), { todo: 'Find out first' }],
+  ['nobody knows who can write', held(cooling, {}, { availability: unknown }), { todo: 'First find out' }],
+  ['the same, and a person asked', held(noOutageSeen, byHand, { availability: unknown }), { todo: 'First find out' }],
   ['change in progress', held(changing()), { subject: /change in progress$/, todo: 'Wait a few minutes' }],
-  ['another run is at work', closed({ run: aRun({ claim: 'refused' }) }), { subject: /another run is at work$/ }],
+  ['another run is at work', closed({ run: aRun({ claim: 'refused' }) }), { subject: /another run is active$/ }],
   ['nothing was assessed', closed({}), { lacks: 'fail over' }],
   ['confirmations are missing', held({ ...arriving, confirmations: [] }, byHand), { has: 'Replication from' }],
   ['it is a dry run', held(cooling, { mode: 'dry-run' }), { has: 'A real run would stop.\nCoolingDown: the last' }],
@@ -238,15 +246,19 @@ const withoutDns: Partial<RunState> = {
 };
 
 test.each<Row>([
-  ['a switchover has no proof', switchover({}), { has: 'an unknown time.\nAcknowledged writes may be lost' }],
-  ['it has a reason', switchover({ requestedBy: 'ada', reason: 'a test' }), { has: 'on purpose, by ada: a test.' }],
+  ['a switchover has no proof', switchover({}), { has: 'for an unknown time.\nAcknowledged writes may be lost' }],
+  [
+    'it has a reason',
+    switchover({ requestedBy: 'ada', reason: 'a test' }),
+    { has: 'planned switchover, requested by ada: a test.' },
+  ],
   [
     'the old primary still served',
     failover({ rtoMs: 5000 }, {}, { assessment: assessmentOf(arriving) }),
     { has: 'for at most 5 s' },
   ],
-  ['the approver gave no name', failover({ approvedBy: unnamed }), { has: 'gave no name', lacks: unnamed }],
-  ['DNS is left, and automation is off', failover({}, {}, withoutDns), { has: 'does not try again until' }],
+  ['the approver gave no name', failover({ approvedBy: unnamed }), { has: 'Approved anonymously', lacks: unnamed }],
+  ['DNS is left, and automation is off', failover({}, {}, withoutDns), { has: 'will not retry until' }],
 ])('the page of a run that moved the primary: %s', expectWords);
 
 const assessment = assessmentOf({}, 'ask');
@@ -272,7 +284,7 @@ test.each<Row>([
   [
     'a question of a requester without a name',
     questionPage({ ...here, run: aRun({ ...byHand, requestedBy: undefined }), assessment, request, token: 't' }),
-    { has: 'Somebody started this run' },
+    { has: 'Someone started this run' },
   ],
   [
     'a question about a great loss, beside another standby',
@@ -284,7 +296,7 @@ test.each<Row>([
       token: 't',
       hasOtherStandby: true,
     }),
-    { todo: 'Check first whether another standby saw data later' },
+    { todo: 'First check whether another standby has more recent data' },
   ],
   [
     'a question during an overdue promotion',
@@ -299,7 +311,7 @@ test.each<Row>([
   [
     'a test without a sender',
     testPage({ deployment: unnamedDeployment, region: west, by: undefined, now: new Date(now) }),
-    { todo: 'Tell the sender' },
+    { todo: 'Let the sender know' },
   ],
 ])('the page of %s', expectWords);
 
@@ -354,19 +366,22 @@ test.each<[wakes: boolean, what: string, Page]>([
   [false, 'its run died, and no pause was wanted', finished(undefined)],
   [true, 'its run died, and it took ten minutes without a pause', finished(undefined, 600)],
 ])('a lossy switchover wakes people: %s, if %s', (wakes, _, page) => {
-  expect([page.wakes === true, printed(composed(page).todo).includes('Tell the owners')]).toEqual([wakes, wakes]);
+  expect([page.wakes === true, printed(composed(page).todo).includes('Notify the data owners')]).toEqual([
+    wakes,
+    wakes,
+  ]);
 });
 
 test('a lossy switchover says since when writes are at risk, unless older ones may be lost too', () => {
-  expect(moved(demoted).facts.map(printed).join()).toContain('took since 11:59:00 UTC');
+  expect(moved(demoted).facts.map(printed).join()).toContain('accepted after 11:59:00 UTC');
   expect(
     moved({ ...demoted, isMarkLost: true })
       .facts.map(printed)
       .join(),
-  ).not.toContain('took since');
+  ).not.toContain('accepted after');
 });
 
 test('the end of a false epoch still advises the restart of its clients', () => {
   const { todo } = composed(settled(['PrimaryNotAnnounced (false epoch)']));
-  expect(todo).toContain('restart the clients of the key');
+  expect(todo).toContain('restart the clients that follow the key');
 });

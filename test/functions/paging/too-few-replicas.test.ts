@@ -19,9 +19,9 @@ test.each<[Partial<Page>, RegExp, boolean]>([
     /^The cache has fewer replicas than min-replicas-to-write.*Check first\.$/,
     true,
   ],
-  [{}, /^Check first\. .*Unless another Region takes over, lower it/, true],
+  [{}, /^Check first\. .*Unless another Region takes over, lower that setting/, true],
   [{ kind: 'over' }, /^Check first\.$/, false],
-  [{ clients: { state: 'unchecked' }, refusal: 'NOREPLICAS' }, /lower it/, true],
+  [{ clients: { state: 'unchecked' }, refusal: 'NOREPLICAS' }, /lower that setting/, true],
   [{ refusal: 'OOM', facts: ['Somebody wrote NOREPLICAS.'] }, /^Check first\.$/, false],
 ])('the advice on NOREPLICAS in a page with %j is %s', (parts, todo, hasCommand) => {
   const { body } = messageOf({ ...page, ...parts });

@@ -6,10 +6,11 @@ const rows = Object.entries<Row>({ ...differences, ...findings, ...restoreFindin
 const namesOf = (matches: (row: Row) => boolean): string[] => rows.flatMap(([name, row]) => (matches(row) ? name : []));
 
 test('each row gives people a task', () => {
-  expect(namesOf(({ todo }) => /^(Nothing|Do nothing|Wait)/.test(printed(todo)))).toEqual([]);
+  expect(namesOf(({ todo }) => /^(Nothing|Do nothing|No action|Wait)/.test(printed(todo)))).toEqual([]);
 });
 
 test('no row promises a repair that a pause would prevent', () => {
-  const promise = /(?<!Unless automation is off, )Reconcile (tries|does the rest|writes|leads|repairs|publishes)/;
+  const promise =
+    /(?<!Unless automation is off, )Reconcile (will )?(also )?(retr|complete|write|recreate|point|move|repair|publish)/;
   expect(namesOf(({ todo, changed }) => promise.test(`${printed(todo)} ${changed}`))).toEqual([]);
 });

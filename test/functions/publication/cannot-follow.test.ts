@@ -22,7 +22,7 @@ const holdsFor = (why: string | undefined) => why && expect.stringContaining(why
 test.each<[what: string, why: string | undefined, facts: Partial<DnsFacts>]>([
   ['Route 53 answers', undefined, {}],
   ['the run would create the record', undefined, { ...read(undefined), resolved: resolving('absent') }],
-  ['Route 53 is down', `${record} could not follow to us-west-2: the DNS record cannot be read`, down],
+  ['Route 53 is down', `${record} could not follow the primary to us-west-2: the DNS record cannot be read`, down],
   ['the zone is denied, and nothing resolves', 'cannot be read', { record: failed('refused'), resolved: [] }],
   ['the record is foreign', 'not ours', read('proxy.example.internal', 'not ours')],
   ['Route 53 is down, and the record leads here', undefined, { ...down, resolved: resolving(atRefuge) }],
@@ -58,7 +58,7 @@ test.each<[to: string, what: string, why: string | undefined, facts: Partial<Dns
   [east, 'the refuge is off', 'the flag is raised, and us-west-2 could not delete it', { ...flagged, ...off }],
   [east, 'the refuge is off, and nothing resolves', 'may be raised', { resolved: [], ...off }],
   [east, 'the refuge cannot reach S3', 'FlagUnwritable', { ...flagged, ...finds('FlagUnwritable') }],
-  [east, 'the refuge is silent', 'does not answer', { ...flagged, ...refuge({ findings: failed('dark') }) }],
+  [east, 'the refuge is silent', 'is not responding', { ...flagged, ...refuge({ findings: failed('dark') }) }],
 ])('with dns.takeover, a move to %s if %s: %s', (here, _, why, facts) => {
   expect(judge(here, { dns: { ...dns, takeover }, ...refuge(), ...facts })).toEqual(holdsFor(why));
 });

@@ -89,19 +89,19 @@ test.each<[string, DnsClients | undefined, line: string, todo: string | undefine
   [
     'the record did not follow',
     after(west, failure(), { datastore: sessions }),
-    `The cache accepts writes: why. Clients of ${record} ${cannot}: DNS points to another host.`,
+    `The cache accepts writes: why. Clients that use ${record} ${cannot}: DNS points to another host.`,
     `Point the clients that use ${record} to ${b} if they cannot wait for DNS.`,
   ],
   [
     'the flag stands in for it',
     seen(b, a, b),
-    `The cache accepts writes: why. Clients of ${record} ${cannot}: DNS points to another host.`,
+    `The cache accepts writes: why. Clients that use ${record} ${cannot}: DNS points to another host.`,
     `If any client still uses ${record}, point it to ${name}.`,
   ],
   [
     'the flag misleads',
     seen(a, a, b),
-    `The cache accepts writes: why. Clients of ${name} ${cannot}: the takeover flag still points them to the takeover Region.`,
+    `The cache accepts writes: why. Clients that use ${name} ${cannot}: the takeover flag still points them to the takeover Region.`,
     'Wait three minutes: Reconcile will delete the takeover flag. If it cannot, the next page will include the command.',
   ],
 ])('the first two lines of a page if %s', (_, dns, line, todo) => {

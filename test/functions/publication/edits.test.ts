@@ -42,9 +42,15 @@ test.each<[string, Partial<Parameter> | undefined, unknown]>([
   [
     'a host',
     json({ reader: foreign }),
-    expect.stringMatching(/:6379 \(reader: cache.stranger.example\).*no primary in us-east-1 with these endpoints/),
+    expect.stringMatching(
+      /:6379 \(reader: cache.stranger.example\).*not reported a primary in us-east-1 with these endpoints/,
+    ),
   ],
-  ['a separation', json({ separated: true, reader: undefined }), expect.stringContaining('no separated cluster')],
+  [
+    'a separation',
+    json({ separated: true, reader: undefined }),
+    expect.stringContaining('not reported a separated cluster'),
+  ],
   ['an unknown member', json({ owner: 'x' }), '/failover/sessions/endpoint was set to an invalid value'],
   ['a SecureString, which has a page of its own', { isEncrypted: true }, undefined],
   ['a deletion, which names no host', undefined, undefined],

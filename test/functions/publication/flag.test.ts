@@ -101,7 +101,7 @@ test.each<[string, DnsClients | undefined, FlagOutcome, said: string | undefined
   ['the name follows', leads({ state: 'following' }), { kind: 'raised' }, undefined],
   ['the name only follows a wrong record', leads({}), untouched, undefined],
   ['the flag misleads', leads({ state: 'flagged' }), untouched, 'the flag points it', `delete-object ${bucket}`],
-  ['the flag has no effect', leads({}), { kind: 'renewed' }, 'Route 53 does not follow it'],
+  ['the flag has no effect', leads({}), { kind: 'renewed' }, 'Route 53 is not acting on it'],
   ['the flag cannot be raised', leads({}), { kind: 'not-raised', why: 'denied' }, 'denied', `put-object ${bucket}`],
   [
     'the flag cannot be deleted',
@@ -132,8 +132,8 @@ test.each<[string, Partial<Observation>, before: string, after: string]>([
   [
     'on the way home',
     { here: east, touch: touch({ first: takeover.endpoint }) },
-    'by the flag',
-    `follows the DNS record, once Reconcile in ${west}`,
+    'because of the takeover flag',
+    `follows the DNS record once Reconcile in ${west}`,
   ],
   [
     'with a wrong endpoint',

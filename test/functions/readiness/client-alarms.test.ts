@@ -32,13 +32,13 @@ const read = (alarm: AlarmView, children?: ClientAlarm['children']): ClientAlarm
 
 test.each<[what: string, ClientAlarm, why: RegExp]>([
   ['has a threshold', read(metric()), /^$/],
-  ['has an anomaly band', read(band), /is no alarm that/],
-  ['has no metric, as with PromQL', read(metricView(named, [])), /is no alarm that/],
+  ['has an anomaly band', read(band), /is not an alarm that/],
+  ['has no metric, as with PromQL', read(metricView(named, [])), /is not an alarm that/],
   ['is a log alarm', read(logView(named)), /is a log alarm, whose data cannot be verified/],
-  ['names only a log alarm', read(composite, answered([logView(named)])), /names no alarm that/],
-  ['has no data', read(empty), /gets no data/],
+  ['names only a log alarm', read(composite, answered([logView(named)])), /does not include an alarm that/],
+  ['has no data', read(empty), /is not receiving data/],
   ['names one usable alarm', read(composite, answered([band, empty, metric()])), /^$/],
-  ['names only a composite and a band', read(composite, answered([composite, band])), /names no alarm that/],
+  ['names only a composite and a band', read(composite, answered([composite, band])), /does not include an alarm that/],
   ['names alarms that got no answer', read(composite, failed('dark')), /^$/],
 ])('whether a client alarm can confirm an outage, if it %s', (_, alarm, why) => {
   expect(whyUnusable(alarm, { name: 'a', mayLackData: false }) ?? '').toMatch(why);

@@ -13,13 +13,13 @@ const record = { zone: 'Z1', record: 'cache.example.com', ttl: 5 };
 
 test.each<[told: string | undefined, primary: Partial<Member>, standby: Partial<Member>, dns?: 'none']>([
   [undefined, { hasAuthToken: true, isTlsOptional: true }, { hasAuthToken: true, isTlsOptional: true }],
-  ['has the port 6380', {}, { port: 6380 }],
+  ['uses port 6380', {}, { port: 6380 }],
   [undefined, {}, { port: 6380 }, 'none'],
   ['accepts clients without TLS', { isTlsOptional: true }, {}],
   [undefined, {}, { isTlsOptional: true }],
-  ['us-east-1 has no login, but us-west-2 has an AUTH token', {}, { hasAuthToken: true }],
-  ['us-east-1 has a user group, but us-west-2 has no login', group('shop'), {}],
-  ['lacks these users of us-east-1: shop', group('default', 'shop'), group('default', 'admin')],
+  ['us-east-1 has no authentication, but us-west-2 has an AUTH token', {}, { hasAuthToken: true }],
+  ['us-east-1 has a user group, but us-west-2 has no authentication', group('shop'), {}],
+  ['is missing these users from us-east-1: shop', group('default', 'shop'), group('default', 'admin')],
   [undefined, group('shop'), { ...group('shop', 'admin'), userGroups: ['another-id'] }],
 ])('the difference is "%s" between %j and %j', (told, primary, standby, dns = undefined) => {
   const members = { primary: member(east, primary), standby: member(west, standby) };

@@ -30,7 +30,7 @@ const withoutHeartbeats = cache([stale], { heartbeatMovedAt: ago(595), offsetMov
 
 test.each<[rule: string, Observation, ofPrimary: ShardReading[], found: RegExp]>([
   ['a lag of lossLimit is allowed', cache([aged(30)]), [aged(0)], /^$/],
-  ['a longer one is found', cache([aged(31)]), [aged(0)], /^ReplicationBehind: .* 31 s behind us-east-1, and/],
+  ['a longer one is found', cache([aged(31)]), [aged(0)], /^ReplicationBehind: .* 31 s behind us-east-1, but/],
   ['also on one shard', cache([aged(1), aged(600, 'b')]), [aged(0), aged(0, 'b')], /10 min behind .* on shard b,/],
   ['also if the primary cannot be read', cache([aged(600)]), [], /^ReplicationBehind/],
   ['a heartbeat that looks as old on the primary is no lag', cache([aged(600)]), [aged(590)], /^$/],

@@ -60,7 +60,7 @@ test('a flush concerns the backups of its datastore, unless it is on purpose', (
 
 test.each([
   ['sessions', /copy them from an earlier backup.*gdf backups copy(?!.*gdf restore)/s],
-  ['copy', /go back.*gdf backups copy.*how to go back, in us-west-2/s],
+  ['copy', /roll back.*gdf backups copy.*how to roll back, .* in us-west-2/s],
 ])('DATA LOST of %s shows its way back, and how to accept the loss', (datastore, way) => {
   const availability = { state: 'served', detail: 'it takes writes' } as const;
   const facts = { datastore, region: away, availability, at: 0, shards: ['0'], of: 1, isFlush: true };

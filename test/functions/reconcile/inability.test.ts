@@ -31,7 +31,7 @@ test.each<[what: string, parts: Partial<Observation>, seenSecondsAgo: number, re
     'its login is refused',
     cacheOf({ reach: 'alive', refusal: 'WRONGPASS' }),
     60,
-    'its cache rejects the credentials of TouchCache: WRONGPASS',
+    'its cache rejects the credentials from TouchCache: WRONGPASS',
   ],
   ['its automation is off', { automation: 'off' }, 60, 'automation is set to off'],
   ['its cache has been dead for only some seconds', dead, 10, undefined],
@@ -86,7 +86,7 @@ test.each<[what: string, answer: Answer, before: [number, number] | undefined, k
   ['says that it is unfit', answered('it is empty'), undefined, /it is empty/],
   ['has recovered, or is of an earlier release', answered(undefined), [120, 60], undefined],
   ['fails to answer once', failed('unknown'), undefined, undefined],
-  ['fails to answer again', failed('unknown'), [60, 60], /Reconcile is not responding/],
+  ['fails to answer again', failed('unknown'), [60, 60], /Reconcile function is not responding/],
   ['was unfit a minute ago, and cannot be asked', undefined, [120, 60], /it was unfit/],
   ['was unfit three minutes ago, and cannot be asked', undefined, [300, 180], undefined],
 ])('what is known of a preferred Region that %s', (_, answer, before, known) => {

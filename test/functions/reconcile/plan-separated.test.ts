@@ -49,7 +49,7 @@ test.each<Row>([
     held('NotAMember'),
     { own: answered({ status: 'available', members: [] }) },
   ],
-  ['it is published', reminded('standalone'), { mine: separated, rest: done }],
+  ['it is published', reminded('accepts writes independently'), { mine: separated, rest: done }],
   ['its parameter was overwritten', finish, { rest: { ...done, published: new Map([[west, garbled]]) } }],
   ['a person published it', { kind: 'adopt' }, { mine: byHand }],
   ['a person published it, and a shard does not accept writes', held('TakesNoWrites'), { mine: byHand, rest: silent }],
@@ -83,7 +83,7 @@ test.each<Row>([
   ['the record does not say separated', held('Unconfirmed'), { theirs: recordOf(west, 2) }],
   ['it was SECONDARY at that epoch', reminded('PRIMARY of'), { mine: separated }, secondary],
   ['it has its own call', reminded('PRIMARY of'), { mine: separated, rest: ownCall }, { intentOwner: 'dead' }],
-  ['it is SECONDARY', reminded('holds what remains'), { mine: separated, own: remains(west) }],
+  ['it is SECONDARY', reminded('hosts what remains'), { mine: separated, own: remains(west) }],
 ])('Reconcile in the old primary of a separated datastore: %s', (_, expected, facts, standing = {}) => {
   const back = { here: east, own: remains(east), other: failed('refused'), mine: recordOf(east, 1), theirs: separated };
   const rest = { member: answered(memberView(east, 'PRIMARY')), ...known(aloneView(west)), ...facts.rest };

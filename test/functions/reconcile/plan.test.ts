@@ -317,7 +317,9 @@ test('Reconcile copies a record only from the Region that publishes itself, or s
   const odd = recordOf(west, 2, { primary: 'somewhere.else.example.com' });
   const all = published([outside, answered(odd)], [west, answered(west2)], [east, answered(east1)]);
   expect(step({ ...moved, ...all })).toEqual({ kind: 'copy', parameter: west2 });
-  expect(step(third(failed('dark')))).toMatchObject({ detail: expect.stringContaining('publish that itself') });
+  expect(step(third(failed('dark')))).toMatchObject({
+    detail: expect.stringContaining('its own parameter does not confirm it'),
+  });
   expect(step({ ...moved, other: failed('dark') })).toMatchObject({ detail: expect.stringContaining('its own API') });
 });
 

@@ -133,9 +133,9 @@ test('the key stays without announcePrimary, and while automation is off', () =>
 });
 
 test.each([
-  ['auto', later.epoch, 'names us-east-1, so its clients do not write to us-west-2.'],
-  ['auto', own.epoch, 'still names us-west-2.'],
-  ['off', own.epoch, 'still names us-west-2, because the automation switch is off.'],
+  ['auto', later.epoch, 'points to us-east-1, so clients that follow it do not write to us-west-2.'],
+  ['auto', own.epoch, 'still points to us-west-2.'],
+  ['off', own.epoch, 'still points to us-west-2, because the automation switch is off.'],
 ] as const)('the page says what the key holds after the pass: %s, %j', (automation, announced, words) => {
   expect(problemsIn({ rest: { ...inDns, automation } }, announced)[0]?.facts).toContain(
     `The key failover:primary in us-west-2 ${words}`,

@@ -251,7 +251,7 @@ test.each<[isQuiet: boolean, what: string, Applied, fewerWakes: boolean]>([
 });
 
 test.each([
-  ['AutomationOff', /^AutomationOff in us-east-1: Turn automation on/],
+  ['AutomationOff', /^AutomationOff in us-east-1: Turn automation back on/],
   ['NotRedundant', /^$/],
 ])('a Region that does not follow has the problem %s, so the advice is %s', (reason, todo) => {
   const obstacles = new Map([[east, [{ reason, detail: 'd' }]]]);

@@ -77,14 +77,14 @@ const switching = (parts: Partial<Intent>, rest: Partial<Observation> = eastWrit
 const outage = { since: at, told: [{ topic: 'over', at }], replaced: east, revision: 1 };
 
 test.each<[what: string, Facts, words: string | undefined]>([
-  ['is found if a secondary is dark during a change', alone(), 'cannot ask us-east-1'],
-  ['is found in a failback', alone(noted(intent(2, { publishedAt: instant(ago(200)) }))), 'cannot ask'],
+  ['is found if a secondary is dark during a change', alone(), 'cannot reach us-east-1'],
+  ['is found in a failback', alone(noted(intent(2, { publishedAt: instant(ago(200)) }))), 'cannot reach'],
   ['is not found while the own promotion settles', alone(noted(intent(2))), undefined],
   ['is not found for a Region that is still lost', alone({ incident: { datastore: 'sessions', outage } }), undefined],
   ['is not found if the successor is known', alone({ recordEpoch: answered({ counter: 3, region: east }) }), undefined],
   ['is not found while the primary is not accepting writes', alone({ touch: writing(false) }), undefined],
   ['is not found while all Regions answer', { ...alone(), other: seen(west) }, undefined],
-  ['is found if the pause of a switchover has ended', switching({}), 'us-east-1 takes writes again'],
+  ['is found if the pause of a switchover has ended', switching({}), 'us-east-1 is accepting writes again'],
   ['is not found while that pause holds', switching({}, {}), undefined],
   ['is not found by a write from before the call', switching({ calledAt: instant(now) }), undefined],
   ['is not found if no pause was wanted', switching({ fence: undefined }), undefined],

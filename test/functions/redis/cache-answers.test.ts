@@ -172,6 +172,6 @@ test.each([
   ['a foreign configuration endpoint beside the right primary', { configuration: 'cache.example.org' }],
 ])('a record with %s gets no connection', (_, change) => {
   const record = checkedAgainst({ ...recordOf(west, 1), ...change }, { outcome: 'answered', value: member });
-  expect(record.doubt).toContain('which is not the cluster of us-west-2');
+  expect(record.doubt).toContain('which is not the cluster in us-west-2');
   expect(publishedTarget(record, secured)).toBeUndefined();
 });

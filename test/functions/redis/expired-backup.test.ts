@@ -25,7 +25,7 @@ test.concurrent.each<[string, ttlOf: (index: number) => number]>([
   try {
     const manifest = await backUp(dir, ttlOf);
     await eventually(() => Date.now() - Date.parse(manifest.dataFrom) >= ageMs);
-    const atMost = Number(/at most (\d+) keys/.exec(dryRunOf(manifest))?.[1]);
+    const atMost = Number(/at most (\d+) (?:of \d+ )?keys/.exec(dryRunOf(manifest))?.[1]);
     const restored = await aServer('--dir', dir);
     const keys = await restored.client.dbsize().finally(restored.stop);
     expect(keys).toBeGreaterThanOrEqual(lasting);

@@ -39,7 +39,7 @@ test.each<[string, Partial<Inspection>]>([
 
 test.each<[RegExp, Partial<Inspection>]>([
   [/^RestartWouldFail: production\/web does not exist in us-west-2/, { read: answer(undefined) }],
-  [/^RestartWouldFail.*controller CODE_DEPLOY/, service({ controller: 'CODE_DEPLOY' })],
+  [/^RestartWouldFail.*CODE_DEPLOY deployment controller/, service({ controller: 'CODE_DEPLOY' })],
   [
     /^RestartWouldFail.*neither start nor stop/,
     service({ desired: 1, minimumHealthyPercent: 50, maximumPercent: 199 }),
@@ -54,15 +54,15 @@ test.each<[RegExp, Partial<Inspection>]>([
   ],
   [/^CheckFailed.*cannot be read/, { read: noAnswer }],
   [/^CheckFailed.*cannot be read/, { definition: noAnswer }],
-  [/^CheckFailed.*names no task definition/, { definition: undefined }],
+  [/^CheckFailed.*does not report a task definition/, { definition: undefined }],
   [/^RestartWouldFail.*cannot start the tasks in its latest deployment/, service({ deployments: failing })],
   [/^RestartWouldFail.*cannot start the tasks/, service({ deployments: [deployed(0, { rollout: 'FAILED' })] })],
   [
-    /^RestartRisky.*fixed host of sessions in QUEUE_URL of its container web/,
+    /^RestartRisky.*hard-coded host for sessions in QUEUE_URL of its container web/,
     container({ fixedHosts: [{ variable: 'QUEUE_URL', host: hostOf('usw2') }] }),
   ],
   [
-    /^RestartRisky.*fixed host of sessions in the command of/,
+    /^RestartRisky.*hard-coded host for sessions in the command of/,
     container({ fixedHosts: [{ host: hostOf('use1') }, { host: hostOf('usw2') }] }),
   ],
   [
@@ -70,9 +70,9 @@ test.each<[RegExp, Partial<Inspection>]>([
     { ...reading('url', 'reader'), ...serverless },
   ],
   [/^RestartRisky.*PAUSE/, service({ hasPauseHook: true })],
-  [/^RestartRisky.*newest web:latest in its container web/, container({ image: 'web:latest' })],
-  [/^RestartRisky.*newest registry:5000\/web /, container({ image: 'registry:5000/web' })],
-  [/^RestartRisky.*strategy LINEAR/, service({ strategy: 'LINEAR', maximumPercent: 100 })],
+  [/^RestartRisky.*latest web:latest for its container web/, container({ image: 'web:latest' })],
+  [/^RestartRisky.*latest registry:5000\/web /, container({ image: 'registry:5000/web' })],
+  [/^RestartRisky.*LINEAR strategy/, service({ strategy: 'LINEAR', maximumPercent: 100 })],
   [/^RestartRisky.*daemon/, service({ isDaemon: true, maximumPercent: 100 })],
   [/^RestartRisky.*alarms errors/, service({ rollbackAlarms: ['errors'] })],
 ])('%s', (words, parts) => expect(found(parts)).toEqual([expect.stringMatching(words)]));

@@ -41,7 +41,7 @@ test('the findings of a service share one page, which a stuck restart mutes', ()
   expect(problems.map(({ isMuted }) => isMuted)).toEqual([undefined, true]);
   expect(problems.map((problem) => messageOf(problemPage(subject, problem)).body)).toEqual([
     expect.stringMatching(
-      /^The ECS service production\/web in us-west-2 has not picked up the new endpoint for sessions.*Stalled\. why/s,
+      /^The ECS service production\/web in us-west-2 has not picked up the new endpoint for sessions.*Stalled: why/s,
     ),
     expect.stringMatching(/^This is not an outage.*one\. two\./s),
   ]);
@@ -60,9 +60,12 @@ const followBody = (noted: ServiceNote, parts: Partial<Subject> = {}) => {
 };
 
 test.each<[ServiceNote, RegExp]>([
-  [followed, /services follow\n.* have picked up the new endpoint, and no old tasks remain\.\nCheck/],
-  [{ ...followed, isIdle: true }, /services have no running tasks\n.* have no running tasks\.\nScale them up/],
-  [{ ...followed, otherHost: 'X has it' }, /services follow\n.*also has a fixed host.*, but X has it\./s],
+  [followed, /services have the new endpoint\n.* have picked up the new endpoint, and no old tasks remain\.\nCheck/],
+  [{ ...followed, isIdle: true }, /services have no tasks\n.* have no running tasks\.\nScale them up/],
+  [
+    { ...followed, otherHost: 'X has it' },
+    /services have the new endpoint\n.*also has a hard-coded host.*, but X has it\./s,
+  ],
 ])('the first line of the page after a rollout says what is left: %#', (noted, words) =>
   expect(followBody(noted)).toMatch(words),
 );
@@ -75,13 +78,14 @@ test('the page about the end of a problem or a rollout names the problem that an
 });
 
 test('both pages of a rollout name the path that the configuration lacks', () => {
-  const path = /Applications in us-west-2 can use a cluster in us-east-1 only if .* no such path \(reachesOthers\)/;
+  const path =
+    /Applications in us-west-2 can use a cluster in us-east-1 only if .* does not declare one \(reachesOthers\)/;
   const subject = { ...subjectOf('sessions', stuckBy('sessions')), noPathTo: east };
   expect(problemsOf(subject).map((each) => messageOf(problemPage(subject, each), configWithPath(false)).body)).toEqual([
     expect.stringMatching(path),
   ]);
   expect(followBody(followed, { noPathTo: east })).toMatch(path);
   expect(followBody(followed, { noPathTo: east })).toMatch(
-    /follow, but may not reach it\n.*is left\.\nCheck that your application can write.*\n\nApplications in us-west-2/,
+    /have the new endpoint, but may not reach it\n.*no old tasks remain\.\nCheck that your application can write.*\n\nApplications in us-west-2/,
   );
 });

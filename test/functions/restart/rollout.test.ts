@@ -17,7 +17,7 @@ test.each<[string, DeploymentView[], number, string]>([
   ['the clock of ECS is behind', [deployed(-60, { id: 'ours' })], 60, 'follows'],
   ['it has ended late', [deployed(0)], 9000, 'follows'],
   ['ECS answered the call with the old deployment', [deployed(-61, { id: 'ours' })], 60, 'rolling'],
-  ['the new deployment is complete but suspect: old tasks are left', [deployed(0), old], 60, 'rolling'],
+  ['the new deployment is complete, but old tasks are left', [deployed(0), old], 60, 'rolling'],
   ['a new task is missing', [deployed(0, { running: 1 })], 60, 'rolling'],
   ['the new tasks are not healthy yet', [deployed(0, going)], 899, 'rolling'],
   ['they are still not healthy', [deployed(0, going)], 900, 'Stalled'],

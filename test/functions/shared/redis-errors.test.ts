@@ -12,5 +12,5 @@ test.each<[stops: boolean, failure: Omit<CacheFailure, 'detail'>]>([
 });
 
 test('a write of which nothing is known got no answer', () => {
-  expect(whyFailed(undefined)).toBe('no answer');
+  expect(whyFailed(undefined)).toBe('no response');
 });

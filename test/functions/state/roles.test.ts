@@ -36,8 +36,8 @@ const successor = { ...views(primary), ...publishedAt(7, east) };
 test.each<[what: string, expected: object, parts: Partial<Observation>]>([
   ['a dark Region has no vote', { primary: east, here: 'SECONDARY', disagree: [] }, views(own)],
   ['one that answers agrees', { primary: east, here: 'SECONDARY', disagree: [] }, views(own, own)],
-  ['one that answers disagrees', { disagree: ['us-east-1 sees us-west-2'] }, views(own, primary)],
-  ['one sees no primary', { disagree: ['us-east-1 sees no PRIMARY'] }, views(own, answered(withRoles('x', 'y')))],
+  ['one that answers disagrees', { disagree: ['us-east-1 reports us-west-2'] }, views(own, primary)],
+  ['one sees no primary', { disagree: ['us-east-1 reports no PRIMARY'] }, views(own, answered(withRoles('x', 'y')))],
   [
     'with two primaries, none counts',
     { primary: undefined, here: 'PRIMARY' },

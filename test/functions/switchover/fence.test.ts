@@ -26,19 +26,23 @@ const renewed = (shard: Partial<FencedShard>, fence = held, at = now): Fence =>
 
 test('a fence that held until the old primary became a replica proves that no write was lost', () => {
   const waiting = renewed({ position: 1_000 + 3 * 14 });
-  expect(whyUnproven(waiting)).toMatch(/not seen as a replica yet/);
+  expect(whyUnproven(waiting)).toMatch(/not yet been observed as a replica/);
   const demoted = renewed({ role: 'slave', process: 'p1', position: 9_999 }, waiting);
   expect(demoted.demotedAt).toBe(instant(now));
   expect(whyUnproven(demoted)).toBeUndefined();
 });
 
 test.each<[string, Partial<FencedShard>, RegExp]>([
-  ['it gives no count, and its stream grew by a timestamp', { position: 1_000 + 53 }, /not known.*gave no count/],
-  ['its stream grew by a write', { position: 1_000 + 14 + 35 }, /took writes on shard 0/],
-  ['its stream grew by more pings than it sends', { position: 1_000 + 12 * 14 }, /took writes on shard 0/],
-  ['its position is unknown', { position: undefined }, /took writes on shard 0/],
+  [
+    'it gives no count, and its stream grew by a timestamp',
+    { position: 1_000 + 53 },
+    /is unknown.*did not report a write count/,
+  ],
+  ['its stream grew by a write', { position: 1_000 + 14 + 35 }, /accepted writes on shard 0/],
+  ['its stream grew by more pings than it sends', { position: 1_000 + 12 * 14 }, /accepted writes on shard 0/],
+  ['its position is unknown', { position: undefined }, /accepted writes on shard 0/],
   ['it restarted', { process: 'p2' }, /restarted/],
-  ['it refused to be paused', { refusal: 'LOADING' }, /answered LOADING/],
+  ['it refused to be paused', { refusal: 'LOADING' }, /responded with LOADING/],
 ])('a fence proves nothing any more if %s', (_, shard, why) => {
   const broken = renewed(shard);
   expect(whyUnproven(broken)).toMatch(why);
@@ -48,11 +52,11 @@ test.each<[string, Partial<FencedShard>, RegExp]>([
 const counted: Fence = { ...held, changes: { 0: { count: 40, savedAt: 7 } } };
 
 test.each<[string, FencedShard['changes'], RegExp]>([
-  ['is unchanged', { count: 40, savedAt: 7 }, /not seen as a replica yet/],
-  ['rose', { count: 41, savedAt: 7 }, /^the old primary took writes on shard 0/],
-  ['fell', { count: 0, savedAt: 8 }, /a snapshot of shard 0 ended/],
-  ['is the same after a snapshot', { count: 40, savedAt: 8 }, /a snapshot of shard 0 ended/],
-  ['is missing', undefined, /gave no count/],
+  ['is unchanged', { count: 40, savedAt: 7 }, /not yet been observed as a replica/],
+  ['rose', { count: 41, savedAt: 7 }, /^the old primary accepted writes on shard 0/],
+  ['fell', { count: 0, savedAt: 8 }, /a snapshot of shard 0 completed/],
+  ['is the same after a snapshot', { count: 40, savedAt: 8 }, /a snapshot of shard 0 completed/],
+  ['is missing', undefined, /did not report a write count/],
 ])('among timestamps, the count of changes decides whether a write passed: it %s', (_, changes, why) => {
   expect(whyUnproven(renewed({ position: 1_000 + 10 * 53 + 14, changes }, counted))).toMatch(why);
 });
@@ -101,7 +105,7 @@ test('a fence that expired before its renewal proves nothing', () => {
   expect(whyUnproven(renewed({ role: 'slave' }, held, late))).toMatch(/may have ended after/);
   const silent = afterRenewal(held, { outcome: 'dark', detail: 'timeout' }, { now: new Date(late), until: late });
   expect(whyUnproven(silent)).toMatch(/may have ended after/);
-  expect(whyUnproven(undefined)).toMatch(/not known/);
+  expect(whyUnproven(undefined)).toMatch(/is unknown/);
 });
 
 test.each<[Partial<FencedShard>, string | undefined]>([

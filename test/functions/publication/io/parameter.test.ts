@@ -87,7 +87,7 @@ test('a publication gives up if others keep writing, or if it may not read or wr
   const denied = stage();
   denied.hooks.fail('parameters.write', Object.assign(new Error('no'), { name: 'AccessDeniedException' }));
   for (const [it, why] of [
-    [busy, 'written by others'],
+    [busy, 'changed by another writer'],
     [dark, 'could not be read'],
     [denied, 'AccessDeniedException'],
   ] as const)

@@ -120,7 +120,7 @@ test('a Region that is ready has no findings', async () => {
 test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) => unknown]>([
   [
     'QueueSilent',
-    'has started no check since',
+    'has not started a check since',
     ({ ports }) => ports.journal.probes.set('sessions', probeMemory({ queueSilentSince: ago(600) })),
   ],
   ['NotRedundant', 'shard 0001 has no replica', ownCache({ shards: [{ id: '0001', status: 'available', nodes: 1 }] })],
@@ -139,7 +139,7 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
   ],
   [
     'CacheTooLarge',
-    'did not get through',
+    'could not check',
     ({ ports: { functions } }) => {
       const { touch } = functions;
       const local = { reach: 'alive', cutShort: 'working', shards: [] } as const;
@@ -150,12 +150,12 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
   ],
   [
     'LittleConcurrency',
-    'in us-west-2 only 10 functions',
+    'only 10 concurrent Lambda executions in us-west-2',
     ({ ports }) => Object.assign(ports.functions, { concurrency: async () => 10 }),
   ],
-  ['DeploymentsDiffer', 'us-east-1 runs another configuration than us-west-2', runs('two/one')],
-  ['DeploymentsDiffer', 'us-east-1 runs another version than us-west-2', runs('one/two')],
-  ['DeploymentsDiffer', 'us-east-1 runs another version, or', runs(undefined)],
+  ['DeploymentsDiffer', 'us-east-1 runs a different configuration from us-west-2', runs('two/one')],
+  ['DeploymentsDiffer', 'us-east-1 runs a different version from us-west-2', runs('one/two')],
+  ['DeploymentsDiffer', 'us-east-1 runs a different version or configuration', runs(undefined)],
   [
     'DeploymentsDiffer',
     'nothing is deployed in us-east-1',
@@ -176,16 +176,20 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
   ['StandbyUnfit', 'shard 0001 is deleting', ownCache({ shards: [{ id: '0001', status: 'deleting' }] })],
   [
     'AddressNotStored',
-    'lacks the address of the cluster in us-east-1',
+    'does not have the address of the cluster in us-east-1',
     ({ ports }) => Object.assign(ports.journal, { readAddress: async () => undefined }),
   ],
   ['SwitchForgotten', 'the automation switch is off', switchedOff('off', 2 * day)],
-  ['ChangeInProgress', 'the datastore is modifying since', changingFor(6 * 3600)],
-  ['PromotionUntried', 'shows no promotion', ({ ports }) => ports.journal.notes.delete('rehearsed promotion')],
+  ['ChangeInProgress', 'the datastore has been modifying since', changingFor(6 * 3600)],
+  [
+    'PromotionUntried',
+    'has no record of a promotion',
+    ({ ports }) => ports.journal.notes.delete('rehearsed promotion'),
+  ],
   ['RehearsalOverdue', 'no alarm was tested', ({ ports }) => ports.journal.notes.delete('rehearsed alarm')],
   [
     'MetricsMissing',
-    'no data behind failover-sessions-data-arriving',
+    'no data for failover-sessions-data-arriving',
     ({ alarms }) =>
       alarms.set(
         west,
@@ -199,7 +203,7 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
   ],
   [
     'SecondarySaysMaster',
-    'the cache in us-west-2 says role:master',
+    'the cache in us-west-2 reports role:master',
     ({ ports }) => {
       const shards = probeMemory().shards.map((shard) => ({ ...shard, copiedAsMaster: 'a' }));
       ports.journal.probes.set('sessions', probeMemory({ shards }));
@@ -250,7 +254,7 @@ test('a dry run checks the readiness again, or says that it could not and report
   Object.assign(it.ports.subscribers, { count: () => Promise.reject(new Error('denied')) });
   expect(await readinessNow(it.ports, { ...looked, isServed: true })).toEqual([
     ...obstacles,
-    { reason: 'CheckFailed', detail: expect.stringMatching(/subscribers .* SNS: denied/) },
+    { reason: 'CheckFailed', detail: expect.stringMatching(/topic subscriptions from SNS: denied/) },
   ]);
 });
 

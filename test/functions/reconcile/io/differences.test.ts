@@ -85,7 +85,7 @@ test.each(['OFF', 'maintenance'])(
     turnSwitch(word)(it);
     await minutes(it, 65);
     expect(it.pages).toHaveLength(2);
-    for (const { body } of it.pages) expect(body).toMatch(/no answer from us-east-1/);
+    for (const { body } of it.pages) expect(body).toMatch(/cannot reach us-east-1/);
   },
 );
 
@@ -170,7 +170,7 @@ test('the page about an ignored outage offers no failover to a cluster that is b
     },
   });
   await minutes(it, 1);
-  expect(it.pages[0]?.body).toMatch(/^(?!.*gdf failover).*No run can promote.*OutageIgnored/s);
+  expect(it.pages[0]?.body).toMatch(/^(?!.*gdf failover).*cannot be promoted.*OutageIgnored/s);
 });
 
 test('while the switch is off, an outage is paged at once and every hour, with the name of who turned it off', async () => {
@@ -185,8 +185,8 @@ test('while the switch is off, an outage is paged at once and every hour, with t
   // An invalid word does not count as a decision to turn automation off, so people are asked to decide.
   turnSwitch('on')(it);
   await minutes(it, 3);
-  expect(subjects(it)).toEqual(['OutageIgnored', expect.stringContaining('outage of')]);
-  expect(it.pages[1]?.body).toContain('AutomationOff: the automation switch cannot be read, which counts as off');
+  expect(subjects(it)).toEqual(['OutageIgnored', expect.stringContaining('outage at')]);
+  expect(it.pages[1]?.body).toContain('AutomationOff: the switch cannot be read, which counts as off');
 
   const configured = stage({ config: configWith({ policy: { ...sessions.policy, automation: 'off' } }) });
   await turn(configured);
@@ -250,8 +250,8 @@ test('if the only record is lost with the primary Region, no page sends people t
   it.ports.parameters.set(west, endpointParameter, 'nonsense');
   await minutes(it, 10);
   const pages = it.pages.map(({ body }) => body).join('\n');
-  expect(pages).toContain('"failover" in us-west-2');
-  expect(pages).not.toContain('"failover" in us-east-1');
+  expect(pages).toContain('"failover" state machine in us-west-2');
+  expect(pages).not.toContain('"failover" state machine in us-east-1');
 });
 
 test('the end of an outage is told once, also if a difference ended before it', async () => {
@@ -263,6 +263,6 @@ test('the end of an outage is told once, also if a difference ended before it', 
   it.reality.dark.clear();
   await minutes(it, 8);
   const ends = it.pages.filter(({ subject }) => subject.startsWith('OK'));
-  expect(ends).toMatchObject([{ subject: expect.stringContaining('outage of') }]);
+  expect(ends).toMatchObject([{ subject: expect.stringContaining('outage at') }]);
   expect(it.resolved).toEqual(['failover/sessions/us-west-2/DIFFERENCE/OutageIgnored']);
 });

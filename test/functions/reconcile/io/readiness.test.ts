@@ -71,7 +71,7 @@ test('a warning that stands wakes nobody, and does not keep the incident of anot
 test('people are told of a protected record', async () => {
   const it = served();
   Object.assign(it.ports.records, { protected: async () => [name] });
-  expect(await toldIn(it, 3)).toEqual([expect.stringMatching(/RecordConflict: .*Route 53 protects it/)]);
+  expect(await toldIn(it, 3)).toEqual([expect.stringMatching(/RecordConflict: .*protected from changes in Route 53/)]);
 });
 
 test('a missing client alarm is reported by the Region whose failover it would confirm', async () => {
@@ -117,7 +117,7 @@ test('a correct record that does not resolve is reported after ten minutes', asy
     touch: async (...ask: Parameters<typeof touch>) => ({ ...(await touch(...ask)), names: absent }),
   });
   expect(await toldIn(it, 9)).toEqual([]);
-  expect(await toldIn(it, 3)).toEqual([expect.stringMatching(/RecordUnresolved: .* is right in Z0SESSIONS0EXAMPLE/)]);
+  expect(await toldIn(it, 3)).toEqual([expect.stringMatching(/RecordUnresolved: .* is correct in Z0SESSIONS0EXAMPLE/)]);
 });
 
 test.each([
@@ -174,7 +174,7 @@ test('a silent shard is paged within 15 minutes, and so is its end, although ano
   Object.assign(journal, { readProbe: withShard(true) });
   expect([await subjectsIn(it, 13), await subjectsIn(it, 70)]).toEqual([['ShardNotReplicated'], []]);
   Object.assign(journal, { readProbe: withShard(false) });
-  expect(await subjectsIn(it, 7)).toEqual(['ShardNotReplicated is over']);
+  expect(await subjectsIn(it, 7)).toEqual(['ShardNotReplicated resolved']);
   expect(it.pages.at(-1)?.body).toContain('Still open: ClientAlarmMissing.');
 });
 

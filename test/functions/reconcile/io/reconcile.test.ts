@@ -193,7 +193,7 @@ test('after a separation, people read what remains, even if the DNS record canno
 });
 
 test.each([
-  [3, 7, 'Repopulate the cache'],
+  [3, 7, 'The cache came back empty. Repopulate it'],
   [500, 7, 'No action is needed'],
   [3, 0, 'No action is needed'],
 ])('an outage ends, a cache has %d heartbeats and had %d: people read "%s"', async (count, before, advice) => {
@@ -338,5 +338,5 @@ test('while TLS is rolled out Region by Region, a record with TLS is copied by a
   const plain = calm({ config: configWith({ access: { tls: true, auth: 'none' } }) });
   publishedAs(recordOf(east, 2), east)(plain);
   await turn(plain);
-  expect(plain.pages[0]?.body).toMatch(/without TLS, which failover\.config\.ts asks for: deploy all Regions/);
+  expect(plain.pages[0]?.body).toMatch(/without TLS, but failover\.config\.ts requires TLS: deploy all Regions/);
 });

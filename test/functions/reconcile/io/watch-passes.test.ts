@@ -22,7 +22,7 @@ test.each([
   [
     'a stopped Reconcile is paged once, and so is its end',
     `r${'p'.repeat(30)}rrrr`,
-    '8 ReconcileStopped, 34 ReconcileStopped is over',
+    '8 ReconcileStopped, 34 ReconcileStopped resolved',
   ],
   ['a few lost passes page nobody, however often', 'rrrpppp'.repeat(5), ''],
   ['a Region that returns pages nobody', `r${'-'.repeat(30)}pprr`, ''],

@@ -157,7 +157,9 @@ test('one page says that the services follow, when the last rollout has ended', 
   finish('worker');
   await minutes(3);
   expect(subjectsOf(pages)).toEqual(['OK: sessions in us-west-2: ECS services have the new endpoint']);
-  expect(pages[0]?.body).toMatch(/production\/web in us-west-2 follows.*\nproduction\/worker in us-west-2 follows/);
+  expect(pages[0]?.body).toMatch(
+    /production\/web in us-west-2 has the new endpoint.*\nproduction\/worker in us-west-2 has the new endpoint/,
+  );
 });
 
 test('a move that comes while that page is sent gets a page of its own', async () => {
@@ -222,7 +224,9 @@ test('a rollback wakes people and is not forced again, and its repair resolves t
   finish('worker');
   await minutes(30);
   expect([world.calls.length, subjectsOf(pages)]).toEqual([2, ['DIFFERENCE: sessions in us-west-2: RestartStuck web']]);
-  expect(pages[0]?.body).toMatch(/RolledBack.*worker in us-west-2 follows.*--service web --force-new-deployment/s);
+  expect(pages[0]?.body).toMatch(
+    /RolledBack.*worker in us-west-2 has the new endpoint.*--service web --force-new-deployment/s,
+  );
   finish('web');
   await minutes(5);
   expect(pages.map(({ pager }) => pager.resolves)).toEqual([[], [pages[0]?.pager.opens?.key]]);
@@ -237,7 +241,9 @@ test('a task definition that loses the host after a move wakes people in the nex
   const { reads } = world;
   world.reads = [];
   await minutes(1);
-  expect(pages[1]?.body).toMatch(/does not follow.*\nDeploy a task definition that reads the host.*HostNotRead/s);
+  expect(pages[1]?.body).toMatch(
+    /has not picked up the new endpoint.*\nDeploy a task definition that reads the host.*HostNotRead/s,
+  );
   expect(pages[1]?.body).not.toContain('--force-new-deployment');
   world.reads = reads;
   finish('web');
@@ -300,7 +306,10 @@ test.each([true, false])(
       finish('web');
       await minutes(1);
     }
-    expect(pages.map(({ body }) => body.includes('names no such path'))).toEqual([false, !reachesOthers]);
+    expect(pages.map(({ body }) => body.includes('does not declare one (reachesOthers)'))).toEqual([
+      false,
+      !reachesOthers,
+    ]);
   },
 );
 
@@ -335,7 +344,7 @@ test.each(['refused', 'dark'] as const)(
     await minutes(2);
     expect(pages).toEqual([]);
     await minutes(1);
-    expect([world.calls.length, pages[0]?.body]).toEqual([3, expect.stringContaining('tried again every minute')]);
+    expect([world.calls.length, pages[0]?.body]).toEqual([3, expect.stringContaining('retried every minute')]);
   },
 );
 
@@ -349,7 +358,7 @@ test('a service that would not follow is paged after an hour, and so is the end 
   await minutes(3);
   expect(subjectsOf(pages)).toEqual([
     'DIFFERENCE: sessions in us-west-2: RestartWouldFail worker',
-    'OK: sessions in us-west-2: RestartWouldFail is over',
+    'OK: sessions in us-west-2: RestartWouldFail resolved',
   ]);
   expect(pages[1]?.pager.resolves).toEqual([pages[0]?.pager.opens?.key]);
 });
