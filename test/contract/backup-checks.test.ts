@@ -37,7 +37,7 @@ test.each([
   ['catalog--b', 'an id without consecutive or trailing hyphens'],
   ['catalog-', 'an id without consecutive or trailing hyphens'],
   ['c'.repeat(41), 'an id as ElastiCache shows it'],
-])('the spare %s is refused: expected %s', (spare, expected) => {
+])('the spare %s is rejected: expected %s', (spare, expected) => {
   const backups = { catalog: cacheOf('catalog', [{ spare }]), carts: cacheOf('carts', [{ spare: 'carts-use1-b' }]) };
   expect(problemsOf({ witness, datastores, backups })[0]).toContain(
     `backups.catalog.restore.us-east-1.spare: expected ${expected}`,
@@ -57,7 +57,7 @@ test('the copy of a datastore has no spare', () => {
   ]);
 });
 
-test('an IAM login needs a user group abroad, and at home only with a spare', () => {
+test('IAM authentication requires a user group in the recovery Region, and in the home Region only if it has a spare', () => {
   const access = { tls: true, auth: { iam: { user: 'failover' } } };
   const grouped = { userGroups: ['caches'] };
   expect(ofCatalog([{}, grouped], { access })).toEqual([]);
@@ -67,7 +67,7 @@ test('an IAM login needs a user group abroad, and at home only with a spare', ()
   );
 });
 
-test('home has scheduled tests only with a spare', () => {
+test('the home Region can have scheduled tests only if it has a spare', () => {
   const testSchedule = 'cron(0 10 ? * WED#1 *)';
   expect(ofCatalog([{ testSchedule, spare: 'b' }])).toEqual([]);
   expect(ofCatalog([{ testSchedule }])).toEqual([expect.stringContaining('unless the home Region has a spare')]);
@@ -79,11 +79,11 @@ test.each<[string, object]>([
   ['backup: expected no such member', { backup: { catalog: cacheOf('catalog') } }],
   ['datastores: expected an object', { datastores: undefined }],
   ['catalog.replicationGroups', { backups: { catalog: cacheOf('catalog', [], { home: 'us-east-2' }) } }],
-])('one mistake is told once, and `regions` is not blamed: %s', (mistake, change) => {
+])('a mistake is reported once, without a second error for `regions`: %s', (mistake, change) => {
   expect(problemsOf(change)).toEqual([expect.stringContaining(mistake)]);
 });
 
-test('`regions` is not blamed for a Region that a cache lacks, but for one that no cache needs', () => {
+test('`regions` is reported for a Region that no cache uses, but not for a Region that a cache is missing', () => {
   expect(ofCatalog([], { replicationGroups: { [home]: 'catalog' } }).join('\n')).not.toMatch(/^regions/m);
   expect(problemsOf({ regions: [home, away, 'eu-west-1'], backups: { catalog: cacheOf('catalog') } })).toEqual([
     expect.stringMatching(/^regions: .*eu-west-1, which has none/),
@@ -97,11 +97,11 @@ test.each<[string, object, object?]>([
   ['the latest version', { warmUp: arnOf('lambda', 'function:warm:$LATEST') }],
   ['the latest published version', { warmUp: arnOf('lambda', 'function:warm:$LATEST.PUBLISHED') }],
   ['a record with underscores', {}, { dns: { zone: 'Z1', record: 'catalog_cache.eu_prod.internal' } }],
-])('what AWS has is accepted: %s', (_, atHome, change = {}) => {
+])('a value that AWS allows is accepted: %s', (_, atHome, change = {}) => {
   expect(ofCatalog([atHome], change)).toEqual([]);
 });
 
-test("ElastiCache's own IAM user is accepted, and every address that mail has", () => {
+test("ElastiCache's built-in IAM user and every valid email address are accepted", () => {
   const access = { tls: true, auth: { iam: { user: 'default.iam-user' } } };
   const backups = { catalog: cacheOf('catalog', [{}, { userGroups: ['caches'] }], { access }) };
   expect(problemsOf({ backups, pageTo: ['r&d@example.com', 'team=cache@example.xn--p1ai'] })).toEqual([]);
@@ -113,11 +113,11 @@ test.each<[string, object, object?]>([
   ['parameterGroup: expected the name', { parameterGroup: 'FILL IN' }],
   ['userGroups[0]: expected the id', { userGroups: ['FILL IN'] }],
   ['dns.record', {}, { dns: { zone: 'Z1', record: '_failover.catalog.internal' } }],
-])('what cannot work is refused: %s', (problem, atHome, change = {}) => {
+])('an unusable value is rejected: %s', (problem, atHome, change = {}) => {
   expect(ofCatalog([atHome], change)).toEqual([expect.stringContaining(problem)]);
 });
 
-test('more caches than any stack has room for are refused by their count, in each Region that has too many', () => {
+test('too many caches for one stack are rejected in each Region that exceeds the limit', () => {
   const others = ['us-west-2', 'eu-west-1'];
   expect(() => defineConfig(cheapCaches(84, others))).not.toThrow();
   expect(() => defineConfig(cheapCaches(85, others))).toThrow(

@@ -10,8 +10,8 @@ import { manyDatastores } from '../support/many-datastores.ts';
 type Sessions = ConfigInput['datastores'][string];
 
 /**
- * The demo's configuration, which is only just valid, with a change in its datastore (`change`) or outside of it
- * (`top`).
+ * Returns the demo configuration, which is only just valid, with a change inside its datastore (`change`) or at the top
+ * level (`top`).
  */
 const sessions = config.datastores.sessions as Sessions;
 const changed = (change: object, top: object = {}): unknown => ({
@@ -21,7 +21,7 @@ const changed = (change: object, top: object = {}): unknown => ({
 });
 const policy = (change: object) => ({ policy: { ...sessions.policy, ...change } });
 
-/** Configurations come from people, so the input may have any type. */
+/** Configurations are written by users, so the input can have any type. */
 const problemsOf = (input: unknown): readonly string[] => {
   try {
     defineConfig(input as ConfigInput);
@@ -35,7 +35,7 @@ const problemsOf = (input: unknown): readonly string[] => {
 test.each([
   [199, /gameDays\.outageLimit: expected at least 200, which is policy\.persistence plus 180 s, got 199/],
   [901, /gameDays\.outageLimit: expected .*900/],
-])('an outageLimit of %d s is refused', (outageLimit, why) => {
+])('an outageLimit of %d s is rejected', (outageLimit, why) => {
   const sessions = { ...config.datastores.sessions, gameDays: { home: 'us-east-1', outageLimit } };
   expect(() => defineConfig({ ...config, datastores: { sessions } } as never)).toThrow(why);
 });
@@ -63,7 +63,7 @@ const catalog = (change: object, name = 'catalog') =>
 
 test.each<[what: string, line: string, input: unknown]>([
   [
-    'a backup that comes too often',
+    'a backup interval that is too short',
     "catalog.every: expected '2h' to '24h', or '1d' to '30d'",
     catalog({ every: '1h' }),
   ],
@@ -78,7 +78,7 @@ test.each<[what: string, line: string, input: unknown]>([
     catalog({ every, at: '03:00' }),
   ]),
   [
-    'a cache away from home',
+    'a cache without a cluster in its home Region',
     'catalog.replicationGroups: expected eu-west-1 and one other',
     catalog({ home: 'eu-west-1' }),
   ],
@@ -91,24 +91,28 @@ test.each<[what: string, line: string, input: unknown]>([
   ['a number that is too low', 'policy.poll: expected at least 1, got 0', changed(policy({ poll: 0 }))],
   ['text in place of a number', 'policy.lossLimit: expected a number, got "x"', changed(policy({ lossLimit: 'x' }))],
   ['a misspelt member', 'witnes: expected no such member', changed({}, { witnes: 'x' })],
-  ['a member left out', 'Id: expected text, got nothing', changed({ globalReplicationGroupId: undefined })],
-  ['a separation that nobody approves', 'policy.separation: expected', changed(policy({ separation: 'auto' }))],
-  ['a wrong choice', "expected 'auto' or 'approve' or 'observe' or 'off'", changed(policy({ automation: 'yes' }))],
-  ['a wrong branch of a choice', 'sessions.dns: expected \'none\' or an object, got "no"', changed({ dns: 'no' })],
-  ['a slip inside a branch', 'dns.record: expected a lower-case host name', changed(zoned('A.B'))],
-  ['a runbook that nobody can open', 'runbook: expected a URL without #', changed({}, { runbook: 'wiki#holds' })],
-  ['an invalid mail address', 'pageTo[0]: expected an e-mail address, got "me"', changed({}, { pageTo: ['me'] })],
-  ['a name that AWS refuses', 'My_Data: expected a key', { ...config, datastores: { My_Data: sessions } }],
+  ['a missing member', 'Id: expected text, got nothing', changed({ globalReplicationGroupId: undefined })],
+  ['a separation without approval', 'policy.separation: expected', changed(policy({ separation: 'auto' }))],
+  ['an invalid choice', "expected 'auto' or 'approve' or 'observe' or 'off'", changed(policy({ automation: 'yes' }))],
+  ['an invalid variant of a choice', 'sessions.dns: expected \'none\' or an object, got "no"', changed({ dns: 'no' })],
+  ['a mistake inside a variant', 'dns.record: expected a lower-case host name', changed(zoned('A.B'))],
+  ['a runbook URL that cannot be opened', 'runbook: expected a URL without #', changed({}, { runbook: 'wiki#holds' })],
+  ['an invalid email address', 'pageTo[0]: expected an e-mail address, got "me"', changed({}, { pageTo: ['me'] })],
+  ['a name that AWS rejects', 'My_Data: expected a key', { ...config, datastores: { My_Data: sessions } }],
   ['no object at all', 'expected an object, got 7', 7],
   ['an unlisted Region', 'us-west-2: expected one of', changed({}, { regions: ['us-east-1', 'eu-west-3'] })],
   ['a Region without members', 'which has none', changed({}, { regions: [...config.regions, 'eu-central-1'] })],
   ['a Region listed twice', 'got us-east-1 twice', changed({}, { regions: [...config.regions, 'us-east-1'] })],
   ['a witness among the members', 'witness: expected a Region without members', changed({}, { witness: 'us-west-2' })],
-  ['a network left out', 'network: expected a network in each Region', changed({ network })],
+  ['a missing network', 'network: expected a network in each Region', changed({ network })],
   ['a single member', 'in 2 or 3 Regions, got 1', changed({ replicationGroups: { 'us-east-1': 'sessions-use1' } })],
-  ['a preference without one', 'preference: expected each of', changed({ preference: ['us-west-2', 'us-west-2'] })],
-  ['a secret of another Region', 'secret.us-west-2: expected a secret stored in', changed(misplaced)],
-  ['a secret left out', 'got none for us-west-2', changed(secrets({ 'us-east-1': arn('us-east-1') }))],
+  [
+    'a preference that omits a member',
+    'preference: expected each of',
+    changed({ preference: ['us-west-2', 'us-west-2'] }),
+  ],
+  ['a secret in another Region', 'secret.us-west-2: expected a secret stored in', changed(misplaced)],
+  ['a missing secret', 'got none for us-west-2', changed(secrets({ 'us-east-1': arn('us-east-1') }))],
   ['IAM without TLS', 'access.tls: expected true', changed({ access: { tls: false, auth: { iam: { user: 'app' } } } })],
   ['a loss limit that is too low', 'at least 30 s', changed({ profile: 'fast', ...policy({ lossLimit: 29 }) })],
   [
@@ -141,7 +145,7 @@ test.each<[what: string, line: string, input: unknown]>([
     changed({ access: { tls: true, auth: { iam: { user: userArn } } } }),
   ],
   ['a record too long for its epoch', 'dns.record: expected at most 243 characters', changed(zoned(record(61)))],
-])('the configuration is refused for %s, with the path and what was expected', (_, line, input) => {
+])('the configuration is rejected for %s, with the path and what was expected', (_, line, input) => {
   expect(problemsOf(input).join('\n')).toContain(line);
 });
 
@@ -153,8 +157,8 @@ test('the known Regions and partitions are those of the CDK', () => {
 });
 
 test.each<[string, unknown]>([
-  ['a loss limit of three looks, fast', changed({ profile: 'fast', ...policy({ lossLimit: 30 }) })],
-  ['a loss limit of three looks, economy', changed({ profile: 'economy', ...policy({ lossLimit: 180 }) })],
+  ['a loss limit of three checks, fast', changed({ profile: 'fast', ...policy({ lossLimit: 30 }) })],
+  ['a loss limit of three checks, economy', changed({ profile: 'economy', ...policy({ lossLimit: 180 }) })],
   ['the default loss limit, fast', changed({ profile: 'fast', ...policy({ lossLimit: undefined }) })],
   ['the default loss limit, economy', changed({ profile: 'economy', ...policy({ lossLimit: undefined }) })],
   ['the longest record', changed(zoned(record(60)))],
@@ -176,7 +180,7 @@ test('all problems of a configuration are reported at once, for every datastore'
     expect(problems).toContainEqual(expect.stringContaining(line));
 });
 
-test('of very many problems, the first twenty are listed, and then their number', () => {
+test('if there are many problems, the first twenty are listed, followed by the total', () => {
   const lastOf = (length: number) => problemsOf({ ...config, pageTo: Array(length).fill('me') }).slice(19);
   const twentieth = expect.stringContaining('pageTo[19]');
   expect(lastOf(20)).toEqual([twentieth]);
@@ -197,19 +201,20 @@ const [witness, clientAlarm, peering] = [
 const oneOf = (...ways: string[]): string => `one more way to confirm an outage: ${ways.join(', or ')}`;
 
 test.each<[string, unknown, string | undefined]>([
-  ['own reach and the witness', changed({ clientAlarms: [] }), undefined],
-  ['own reach and a client alarm elsewhere', changed({}, noWitness), undefined],
+  ['a test write and the witness', changed({ clientAlarms: [] }), undefined],
+  ['a test write and a client alarm elsewhere', changed({}, noWitness), undefined],
   ['the witness and a client alarm elsewhere', changed({ network: unreached }), undefined],
-  ['own reach only', changed({ clientAlarms: [] }, noWitness), oneOf(witness, clientAlarm)],
+  ['a test write only', changed({ clientAlarms: [] }, noWitness), oneOf(witness, clientAlarm)],
   ['the witness only', changed({ clientAlarms: [], network: unreached }), oneOf(clientAlarm, peering)],
   ['a client alarm elsewhere only', changed({ network: unreached }, noWitness), oneOf(witness, peering)],
-  // An alarm in the dark Region cannot be read, and an alarm in the target's Region does not count as outside.
+  // An alarm in the unreachable Region cannot be read, and an alarm in the target Region does not count as an outside
+  // source.
   [
-    'own reach and a client alarm in a member Region',
+    'a test write and a client alarm in a member Region',
     changed(alarmIn('us-east-1'), noWitness),
     oneOf(witness, clientAlarm),
   ],
-  ['own reach, the witness, and a client alarm in a member Region', changed(alarmIn('us-east-1')), undefined],
+  ['a test write, the witness, and a client alarm in a member Region', changed(alarmIn('us-east-1')), undefined],
   [
     'the witness and a client alarm in a member Region',
     changed({ ...alarmIn('us-west-2'), network: unreached }),
@@ -228,14 +233,14 @@ test.each<[string, unknown, string | undefined]>([
 test.each([
   ['us-gov-east-1', 'us-gov-west-1', 'aws-us-gov'],
   ['cn-north-1', 'cn-northwest-1', 'aws-cn'],
-])("in %s and %s, the refusal of 'auto' advises no third Region", (first, second, partition) => {
+])("in %s and %s, the error for 'auto' does not suggest a third Region", (first, second, partition) => {
   const text = JSON.stringify(changed({ clientAlarms: [], dns: 'none' }, noWitness));
   expect(problemsOf(JSON.parse(text.replaceAll('us-east-1', first).replaceAll('us-west-2', second)))).toEqual([
     `datastores.sessions.policy.automation: expected 'approve', got 'auto', which needs a third Region to confirm an outage, and the partition ${partition} has none`,
   ]);
 });
 
-test("with 'approve' no confirmation is needed, because people are asked", () => {
+test("'approve' does not require confirmations, because an operator decides", () => {
   const alone = { clientAlarms: [], network: unreached, ...policy({ automation: 'approve' }) };
   expect(problemsOf(changed(alone, noWitness))).toEqual([]);
 });
@@ -249,7 +254,7 @@ test('with the longest datastore name, every derived name stays within the limit
   expect(problemsOf({ ...config, datastores: { [`${longest}d`]: sessions } })).toHaveLength(1);
 });
 
-test('more datastores than can fit into a stack are refused before any synthesis', () => {
+test('too many datastores for one stack are rejected before synthesis', () => {
   expect(() => manyDatastores(40)).not.toThrow();
   expect(() => manyDatastores(41)).toThrow(
     /^datastores: expected no more datastores in us-east-1 than fit .* got 41$/m,
@@ -269,8 +274,8 @@ test.each<[what: string, line: string, input: unknown]>([
   ['the name of another cache', 'name: expected a name that catalog', takeover({ name: 'catalog.example.internal' })],
   ['a name in another zone', 'name: expected a name in the hosted zone', takeover({ name: 'ha.example.com' })],
   ['a name without room for its canary', 'name: expected at most 245', takeover({ name: record(63) })],
-  ['a refuge that is no member', 'region: expected a member Region', takeover({ region: 'eu-west-1' })],
-  ['a host that is no endpoint', 'endpoint: expected the primary', takeover({ endpoint: 'cache.example.org' })],
+  ['a takeover Region that is not a member', 'region: expected a member Region', takeover({ region: 'eu-west-1' })],
+  ['a host that is not an endpoint', 'endpoint: expected the primary', takeover({ endpoint: 'cache.example.org' })],
   ['a reader endpoint', 'endpoint: expected the primary', takeover({ endpoint: endpoint.replace('.', '-ro.') })],
   ['the other endpoint', 'endpoint: expected the primary', takeover({ endpoint: endpoint.replace('usw2', 'use1') })],
   [
@@ -278,11 +283,11 @@ test.each<[what: string, line: string, input: unknown]>([
     'catalog.dns.takeover: expected none',
     catalog({ dns: { ...dnsWith({}), record: 'c.example.internal' } }),
   ],
-])('a takeover with %s is refused', (_, line, input) => {
+])('a takeover with %s is rejected', (_, line, input) => {
   expect(problemsOf(input)).toEqual([expect.stringContaining(line)]);
 });
 
-test('all problems of a takeover are told at once', () => {
+test('all problems with a takeover are reported together', () => {
   expect(problemsOf(takeover({ name: 'sessions.example.internal', region: 'us-east-1' }))).toEqual([
     expect.stringContaining('dns.takeover.name'),
     expect.stringContaining('dns.takeover.region: expected a member Region other than us-east-1 (us-west-2)'),

@@ -16,7 +16,7 @@ const listing = (ofSessions: unknown, ofCatalog?: object) =>
     backups: { catalog: { ...catalog, ...ofCatalog } },
   } as never);
 
-test('a service that two caches list is one service', () => {
+test('a service that two caches list counts as one service', () => {
   const config = listing({ 'us-west-2': [web] }, { ecsServices: { 'us-west-2': [web], 'us-east-1': [web] } });
   expect(servicesIn(config, 'us-west-2')).toEqual([{ ...web, caches: ['sessions', 'catalog'] }]);
   expect(servicesIn(config, 'us-east-1')).toEqual([{ ...web, caches: ['catalog'] }]);
@@ -51,6 +51,6 @@ test.each<[string, unknown, object?]>([
   ],
 ])('%s', (problem, ofSessions, ofCatalog = undefined) => expect(() => listing(ofSessions, ofCatalog)).toThrow(problem));
 
-test('too many services are refused by their count, before any is compared with another', () => {
+test('too many services are rejected before they are compared with each other', () => {
   expect(() => listing({ 'us-west-2': [web, web, ...many(0, 100)] })).toThrow(/^expected at most 100 [^\n]*, got 101$/);
 });

@@ -6,8 +6,8 @@ import { aRun } from '../support/run.ts';
 const execution = { id: 'arn', name: 'run-1', startedAt: '2026-12-21T00:00:00.000Z' };
 
 test.each([
-  ['as Step Functions tells it before any redrive', { Id: 'arn' }, undefined],
-  ['as Step Functions tells it after one redrive', { Id: 'arn', RedriveCount: 1, RedriveTime: 'now' }, 1],
+  ['as Step Functions reports it before any redrive', { Id: 'arn' }, undefined],
+  ['as Step Functions reports it after one redrive', { Id: 'arn', RedriveCount: 1, RedriveTime: 'now' }, 1],
 ])('a step reads the redrive count %s', (_, context, redrive) => {
   expect(GivenExecution.parse({ ...execution, context })).toEqual({ ...execution, redrive });
   expect(StepInput.parse({ state: { run: aRun() }, execution: context }).redrive).toBe(redrive);

@@ -42,10 +42,10 @@ test.each([
   ['a replication group with the longest id', group(ids('g'.repeat(40)))],
   ['a standalone node with the longest id', node(ids('n'.repeat(50)))],
   ['a standalone node with a password', node(password)],
-  ['a serverless cache without a login', serverless()],
-  ['a serverless cache that names its cluster mode', serverless({ clusterMode: true })],
+  ['a serverless cache without authentication', serverless()],
+  ['a serverless cache that specifies its cluster mode', serverless({ clusterMode: true })],
   ['a serverless cache with a password', withUsers(password)],
-  ['a serverless cache with an IAM login', withUsers(iam)],
+  ['a serverless cache with IAM authentication', withUsers(iam)],
 ])('%s is valid', (_, carts) => {
   expect(problemsOf({ carts })).toEqual([]);
 });
@@ -80,7 +80,7 @@ test.each([
     node(ids('n', 'n'.repeat(41))),
   ],
   [`replicationGroups.${home}: expected an id as ElastiCache shows it`, node(ids('n'.repeat(51)))],
-])('one mistake gets one line: %s', (line, carts) => {
+])('each mistake is reported on a single line: %s', (line, carts) => {
   expect(problemsOf({ carts })).toEqual([expect.stringContaining(`backups.carts.${line}`)]);
 });
 

@@ -8,13 +8,13 @@ test.each([
   ['separators', 'a\u2028b\u2029c', 'a b c'],
   ['text that is reordered', 'a\u202Eb\u2066c\u200Fd', 'a b c d'],
   ['a byte order mark', '\uFEFFa', ' a'],
-  ['halves of characters', 'a\uD800b\uDC00', 'a b '],
-  ['what people write', 'grün, \u{1F4A3} – "quoted"', 'grün, \u{1F4A3} – "quoted"'],
+  ['unpaired surrogates', 'a\uD800b\uDC00', 'a b '],
+  ['ordinary user text', 'grün, \u{1F4A3} – "quoted"', 'grün, \u{1F4A3} – "quoted"'],
 ])('plain text replaces %s', (_, text, plain) => {
   expect(plainLine(text)).toBe(plain);
 });
 
-test('shortened text says how long it was, and never splits a character', () => {
+test('shortened text includes its original length and never splits a character', () => {
   expect(shortLine('x'.repeat(10), 10)).toBe('x'.repeat(10));
   expect(shortLine('\u{1F4A3}'.repeat(10), 5)).toBe('💣💣… 20 characters in total');
 });

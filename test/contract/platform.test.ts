@@ -10,7 +10,7 @@ test.each([
   { permissionsBoundary: 'Boundary' },
   { permissionsBoundary: 'platform/teams/Boundary+1' },
   { logRetention: 3653 },
-])('what AWS takes is accepted as it is: %#', (setting) => {
+])('a value that AWS accepts is kept unchanged: %#', (setting) => {
   expect(defineConfig({ ...demo, ...setting })).toEqual({ ...demo, ...setting });
 });
 
@@ -29,10 +29,10 @@ test.each<[string, object]>([
     { permissionsBoundary: 'arn:aws:iam::111122223333:policy/B' },
   ],
   ['logRetention: expected a number of days that CloudWatch Logs supports (1, 3, 5, 7, 14,', { logRetention: 10 }],
-])('what AWS would refuse is named: %s', (line, setting) => {
+])('a value that AWS would reject is reported: %s', (line, setting) => {
   expect(() => defineConfig({ ...demo, ...setting })).toThrow(line);
 });
 
-test('a configuration without these settings gets none of them, so it keeps its hash', () => {
+test('omitted settings get no defaults, so the configuration hash does not change', () => {
   for (const name of ['tags', 'permissionsBoundary', 'logRetention']) expect(demo).not.toHaveProperty(name);
 });

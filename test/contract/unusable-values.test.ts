@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import demo from '../../failover.config.ts';
 import { defineConfig, type InvalidConfig } from '../../functions/contract/define-config.ts';
 
-/** The problems of the demo's configuration with another value at this path. */
+/** Returns the problems in the demo configuration after replacing the value at this path. */
 const problemsWith = (path: string, value: unknown): readonly string[] => {
   const config = structuredClone(demo);
   const keys = path.split('.');
@@ -47,7 +47,7 @@ test.each([
   ['0 10 ? * 0 *', 'a day of the week from 1 to 7 or SUN to SAT'],
   ['0 10 ? * WED 27', 'a year from 1970 to 2199'],
   [`${'1,'.repeat(120)}1 10 ? * WED *`, 'at most 256 characters'],
-])('cron(%s) is refused: expected %s', (fields, expected) => {
+])('cron(%s) is rejected: expected %s', (fields, expected) => {
   for (const path of schedules)
     expect(problemsWith(path, `cron(${fields})`)).toEqual([expect.stringContaining(`${path}: expected ${expected}`)]);
 });
@@ -55,7 +55,7 @@ test.each([
 test.each([
   ['subnets', 'subnet', 16],
   ['securityGroups', 'sg', 5],
-])('a network has no more %s than Lambda takes', (setting, kind, most) => {
+])('a network cannot have more %s than Lambda allows', (setting, kind, most) => {
   const ids = (length: number) => Array.from({ length }, (_, index) => `${kind}-0${index}`);
   for (const path of caches.map((cache) => `${cache}.network.us-west-2.${setting}`)) {
     expect(problemsWith(path, ids(most))).toEqual([]);
