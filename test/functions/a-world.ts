@@ -1,7 +1,7 @@
 import type { Runtime } from '../../functions/middleware/runtime.ts';
 import { config } from '../support/sessions.ts';
 
-/** A world in us-west-2 at a fixed time. It keeps everything that is logged. */
+/** Builds a world in us-west-2 at a fixed time, and captures everything that is logged. */
 export const aWorld = (parts: Partial<Runtime> = {}) => {
   const lines: { readonly level: string; readonly message: string; readonly fields: unknown }[] = [];
   const counted: { readonly name: string; readonly dimensions: Readonly<Record<string, string>> }[] = [];

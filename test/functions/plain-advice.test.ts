@@ -5,7 +5,10 @@ import { gdfVerbs } from '../../functions/contract/gdf-verbs.ts';
 
 const workflows = 'failover|failover-approval|game-day|backup|restore';
 
-/** What a plain string must not hold, by the function of `functions/contract/advice.ts` that makes it data. */
+/**
+ * Patterns that a plain string must not contain, keyed by the function in `functions/contract/advice.ts` that should be
+ * used instead.
+ */
 const forms = {
   gdf: new RegExp(`(?<![\\w/.-])gdf (--|\\$|(${gdfVerbs.join('|')})\\b)`),
   aws: /(?<![\w/.-])aws (--|\$|[a-z0-9]+ [a-z$]\S* )/,
@@ -15,7 +18,7 @@ const forms = {
   runbookSection: /(runbook\.md|\$\{runbookPath\})#/,
 };
 
-/** Each string and each template in a syntax tree. A template keeps its expressions. */
+/** Returns every string and template literal in a syntax tree. A template keeps its expressions. */
 const literalsIn = (node: unknown, source: string): string[] => {
   if (typeof node !== 'object' || node === null) return [];
   const { type, start, end } = Object(node);
@@ -28,7 +31,7 @@ const mistakesIn = (source: string): string[] =>
     Object.entries(forms).flatMap(([make, form]) => (form.test(text.replaceAll('\\"', '"')) ? `${make}: ${text}` : [])),
   );
 
-test('no plain string holds a command, or a name that each deployment has for itself', () => {
+test('no plain string contains a command or a deployment-specific name', () => {
   const spellers = ['functions/contract/advice.ts', 'functions/shared/stored-advice.ts'];
   const found = globSync(['functions/**/*.ts', 'infra/**/*.ts', 'state-machines/*.json'])
     .filter((file) => !spellers.includes(file))
@@ -49,6 +52,6 @@ test.each([
   ['stackName', 'Run npx cdk deploy "failover-*".'],
   ['switchName', `Delete /failover/\${name}/switch.`],
   ['runbookSection', 'See docs/runbook.md#holds.'],
-])('the scan asks for %s in: %s', (make, text) => {
+])('the scan requires %s in: %s', (make, text) => {
   expect(mistakesIn(`advice\`${text}\``)).toEqual([`${make}: ${text}`]);
 });

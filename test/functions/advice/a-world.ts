@@ -18,11 +18,11 @@ import { third, threeSessions, threeView } from '../../support/three-regions.ts'
 
 const refusals = ['OOM', 'MAXCLIENTS', 'NOREPLICAS', 'LOADING', 'MISCONF', 'CLUSTERDOWN'] as const;
 
-/** What is true of a datastore whose primary is us-east-1. Each fault has lasted for `checks` health checks. */
+/** The ground truth for a datastore whose primary is us-east-1. Each fault has lasted for `checks` health checks. */
 export const worlds = fc.record({
   primary: fc.constantFrom('well', 'nodes lost', 'Region lost', ...refusals),
   isStandbyDown: fc.boolean(),
-  /** People take the cluster in us-west-2 out of the Global Datastore. */
+  /** An operator is removing the cluster in us-west-2 from the Global Datastore. */
   membership: fc.constantFrom('associated', 'associated', 'disassociating', 'left'),
   /** A third Region that comes before us-west-2 in `preference`. `unread`: gdf cannot read its journal. */
   preferred: fc.constantFrom('none', 'none', 'well', 'unread', 'lost', 'unable', 'disassociating'),
@@ -30,7 +30,7 @@ export const worlds = fc.record({
   checks: fc.constantFrom(6, 20, 70),
 });
 type Drawn = typeof worlds extends fc.Arbitrary<infer T> ? T : never;
-/** A refused login is never drawn, because it is no outage of clients. */
+/** An authentication failure is never generated, because it is not an outage for clients. */
 export type World = Omit<Drawn, 'primary'> & { readonly primary: Drawn['primary'] | 'WRONGPASS' };
 
 export const calm: World = {
@@ -59,7 +59,7 @@ const viewOf = ({ membership, preferred, change }: World) => {
   return { status: change === 'none' ? idle : 'modifying', members };
 };
 
-/** The answer of `TouchCache` in a Region, `left` checks before now. */
+/** Returns the `TouchCache` response in a Region, `left` checks ago. */
 const touchIn = (world: World, region: string, left: number): TouchAnswer => {
   const isFaulty = left < world.checks;
   const fault = isFaulty ? world.primary : 'well';
@@ -92,7 +92,10 @@ const probeIn = (world: World, region: string): ProbeMemory | undefined => {
 export const parts = ['group', 'published', 'probe', 'incident', 'memory', 'alarms'] as const;
 export type Unread = readonly (readonly [region: string, part: (typeof parts)[number]])[];
 
-/** What the standby's Region assesses in a world, and what gdf then finds stored, but for what it cannot read. */
+/**
+ * Returns the standby Region's assessment of a world and the stored state that gdf then finds, excluding the parts that
+ * gdf cannot read.
+ */
 export const seenIn = (world: World, unread: Unread = []) => {
   const since = ago(world.checks * 10);
   const isLost = world.primary === 'Region lost';

@@ -53,14 +53,14 @@ const regions = [home, away];
 const mostly = <const T>(usual: T, ...others: T[]) =>
   fc.oneof({ arbitrary: fc.constant(usual), weight: 2 }, fc.constantFrom(...others));
 
-/** What is true of a cache under `backups`. All was well until the fault began. */
+/** The ground truth for a cache under `backups`. The cache was healthy until the fault began. */
 export const cacheWorlds = fc.record({
   atHome: fc.constantFrom('no restore', 'restore', 'spare'),
-  /** The Regions with a path to the other one, and those with an ECS service. */
+  /** The Regions that have a network path to the other Region, and the Regions that have an ECS service. */
   paths: fc.subarray(regions),
   services: fc.subarray(regions),
   usedIn: fc.constantFrom(home, away),
-  /** What has become of the cluster in use. `WRONGPASS` refuses only our functions. */
+  /** The state of the active cluster. `WRONGPASS` rejects only our functions. */
   fault: fc.oneof(fc.constantFrom('none', 'dead'), fc.constantFrom('dead', 'OOM', 'WRONGPASS', 'deleted', 'creating')),
   outOfReach: mostly('nothing', 'its Region', 'the other Region', 'the link'),
   /** The status of the other Region's first cluster, and of the spare. */
@@ -69,12 +69,12 @@ export const cacheWorlds = fc.record({
   /** A restore in the other Region. */
   run: fc.oneof({ arbitrary: fc.constant('none'), weight: 4 }, fc.constantFrom('RUNNING', 'ABORTED')),
   lacks: mostly('nothing', 'a subnet', 'a backup'),
-  /** `stuck`: it points to another host, and Route 53 does not answer. */
+  /** `stuck`: the DNS record points to another host, and Route 53 is not responding. */
   record: mostly('right', 'stuck'),
 });
 export type CacheWorld = typeof cacheWorlds extends fc.Arbitrary<infer T> ? T : never;
 
-/** What the Regions have paged by some minute, and what gdf reads then. */
+/** The pages that the Regions have sent by a given minute, and the state that gdf reads at that time. */
 interface CacheScene {
   readonly world: CacheWorld;
   readonly pages: readonly ComposedPage[];
@@ -82,14 +82,14 @@ interface CacheScene {
 }
 
 /**
- * Runs `WatchCaches` in both Regions: before the fault, until it is paged, and once the cluster and the network have
- * recovered. If the clients are not at home, the first page is that of the restore that has moved them.
+ * Runs `WatchCaches` in both Regions: before the fault, until the fault is paged, and after the cluster and the network
+ * have recovered. If clients are not in the home Region, the first page comes from the restore that moved them.
  */
 export const playCache = async (world: CacheWorld) => {
   const stage = stageOf(world);
   const healed: CacheWorld = { ...world, fault: 'none', outOfReach: 'nothing', run: 'none', record: 'right' };
   const before = await play(stage, healed, [0]);
-  // `StandbyAway` is paged after ten minutes, and only beside a cache that accepts writes.
+  // `StandbyAway` is paged after ten minutes, and only while the cache accepts writes.
   const during = await play(stage, world, world.fault === 'none' ? [1, 6, 11] : [1, 4]);
   const alarms = await Promise.all(
     during.pages
@@ -142,7 +142,10 @@ const stageOf = (world: CacheWorld) => {
 };
 type Stage = ReturnType<typeof stageOf>;
 
-/** Whether a Region answers a function in `here`, or else gdf, which reaches both sides of a cut link. */
+/**
+ * Whether a Region responds to a function in `here`. Without `here`, the caller is gdf, which reaches both sides of a
+ * network partition.
+ */
 const answers = ({ outOfReach, usedIn }: CacheWorld, region: string, here = region): boolean =>
   outOfReach !== (region === usedIn ? 'its Region' : 'the other Region') &&
   (outOfReach !== 'the link' || region === here);
@@ -185,7 +188,7 @@ const portsIn = (stage: Stage, here: string): WatchPorts => {
   };
   const page = async (sent: ComposedPage) => void stage.pages.push(composePage(sent, stage.config));
   const ports = {
-    // S3 has no backups, and says so in time.
+    // S3 responds in time with an empty list of backups.
     clock: { now: () => stage.now, sleep: () => new Promise(() => {}) },
     objects: { list: async () => [] },
     log: { info: () => {}, warn: () => {} },
@@ -228,7 +231,10 @@ const play = async (stage: Stage, world: CacheWorld, minutes: readonly number[])
   return { world, pages: stage.pages, reading: await readingOf(stage) };
 };
 
-/** What `readCache` finds. It makes its own adapters, so it cannot be given these ports. */
+/**
+ * Returns the result that `readCache` would return. That function creates its own adapters, so it cannot use these
+ * ports.
+ */
 const readingOf = async (stage: Stage): Promise<CacheReading> => {
   const { cache, world, parameter } = stage;
   const host = { address: addressOf(parameter), changedAt: ago(0), publishedAt: ago(0) };
@@ -256,7 +262,7 @@ const regionOf = async (stage: Stage, region: string): Promise<CacheRegion> => {
     region,
     cluster: (both.find((each) => isSame(inUse, each)) ?? chooseRefuge(both)).found,
     ...(both.length > 1 && { both }),
-    // `WatchCaches` fails while the cluster of its own Region refuses its login.
+    // `WatchCaches` fails while the local cluster rejects its credentials.
     watchAlarm: world.fault === 'WRONGPASS' && region === inUse.region && answers(world, region) ? 'ALARM' : 'OK',
     published: await readPublishedIn(portsIn(stage, region), { region, name }),
     notes: read({
@@ -271,7 +277,10 @@ const regionOf = async (stage: Stage, region: string): Promise<CacheRegion> => {
   };
 };
 
-/** A page does not carry its step, so this reads again what it was made from. The test checks that it gives that page. */
+/**
+ * A page does not include its step, so this reads the page's inputs again. The test checks that they produce the same
+ * page.
+ */
 const seenBy = async (stage: Stage, { region: here, outage }: ComposedPage): Promise<CacheOutageSeen> => {
   const { cache, inUse, parameter, world } = stage;
   const ports = portsIn(stage, here);

@@ -25,7 +25,7 @@ import { calm, parts, seenIn } from './a-world.ts';
 
 const old = deployed(-3600, { isPrimary: false });
 
-/** What ECS shows of a service after its restart was forced. */
+/** The state that ECS reports for a service after a forced restart. */
 const views = {
   follows: aService({ deployments: [deployed(1)] }),
   'has no tasks': aService({ desired: 0, tasks: 0 }),
@@ -38,18 +38,21 @@ export type Fate = keyof typeof views;
 
 const fates = fc.array(fc.constantFrom<Fate>('follows', ...(Object.keys(views) as Fate[])), { maxLength: 2 });
 
-/** What is true after a failover of a datastore from us-west-2 to us-east-1. */
+/** The ground truth after a datastore has failed over from us-west-2 to us-east-1. */
 export const serviceWorlds = fc.record({
   services: fc.record<Record<string, Fate[]>>({ [east]: fates, [west]: fates }),
-  /** `behind`: it still publishes its own cluster, to which an earlier move had restarted its services. */
+  /**
+   * `behind`: the Region still publishes its local cluster, and an earlier cutover restarted its services to use that
+   * cluster.
+   */
   oldRegion: fc.constantFrom('follows', 'behind', 'lost'),
   paths: fc.subarray([east, west]),
 });
 export type ServiceWorld = typeof serviceWorlds extends fc.Arbitrary<infer T> ? T : never;
 
 /**
- * The page of the failover. Then what `Restart` pages in each Region and what gdf reads: while the services fare as the
- * world says, and after people have repaired them.
+ * Returns the failover page, followed by the pages that `Restart` sends in each Region and the state that gdf reads.
+ * These are captured while the services are in the world's state, and again after an operator has repaired them.
  */
 export const playServices = async (world: ServiceWorld) => {
   const datastore = datastoreOf(world);
@@ -86,7 +89,7 @@ const [former, present] = [recordOf(west, 1), recordOf(east, 2)];
 const publishedIn = ({ oldRegion }: ServiceWorld, region: string): PublishedEndpoint =>
   region === west && oldRegion === 'behind' ? former : present;
 
-/** A service is named by its place in the list of its Region. */
+/** A service is named after its position in its Region's list. */
 const datastoreOf = ({ services, paths }: ServiceWorld): Datastore => ({
   ...healthy.datastore,
   network: Object.fromEntries(
@@ -103,7 +106,7 @@ const datastoreOf = ({ services, paths }: ServiceWorld): Datastore => ({
   ),
 });
 
-/** `Restart` has seen the host change, and has called ECS. */
+/** `Restart` has detected the new host and called ECS. */
 const passIn = (world: ServiceWorld, { config, here }: { config: Config; here: string }): Pass => {
   const services = servicesIn(config, here);
   const parameter = publishedIn(world, here);

@@ -18,7 +18,10 @@ import { config, east, west } from '../../support/sessions.ts';
 import { type CacheWorld, cacheWorlds, playCache } from './agreement-caches.ts';
 import { type Fate, playServices, type ServiceWorld, serviceWorlds } from './agreement-services.ts';
 
-/** Holds rules in the same worlds. Each world is played once, because that takes far longer than any rule. */
+/**
+ * Checks several rules against the same worlds. Each world is simulated once, because that takes much longer than any
+ * rule.
+ */
 const alwaysIn = <World, Played>(
   worlds: fc.Arbitrary<World>,
   { play, numRuns, examples }: { play: (world: World) => Promise<Played>; numRuns: number; examples: World[] },
@@ -62,7 +65,7 @@ describe('a cache under backups', () => {
     ...{ atHome: 'restore', paths: [], services: [east], usedIn: east, fault: 'dead', outOfReach: 'nothing' },
     ...{ other: 'deleted', spare: 'deleted', run: 'none', lacks: 'nothing', record: 'right' },
   };
-  /** So that every seed reaches every step and every problem. */
+  /** These examples make every seed reach every step and every problem. */
   const variants: Partial<CacheWorld>[] = [
     ...(['dead', 'OOM', 'WRONGPASS', 'deleted', 'creating'] as const).map((fault) => ({ fault })),
     ...(['available', 'creating', 'create-failed'] as const).map((other) => ({ other })),
@@ -82,7 +85,7 @@ describe('a cache under backups', () => {
   const acceptsWrites = ({ fault, outOfReach }: CacheWorld): boolean =>
     (fault === 'none' || fault === 'WRONGPASS') && outOfReach !== 'its Region';
 
-  test('neither a page nor gdf contradicts the world about who can write, and no page gives the all-clear', () =>
+  test('neither a page nor gdf misreports who can write, and no page gives the all-clear', () =>
     always(({ scenes }) => {
       for (const { world, pages, reading } of scenes) {
         const { clients: ofGdf } = leadOfCache(reading, '');
@@ -97,19 +100,19 @@ describe('a cache under backups', () => {
       }
     }));
 
-  test('in an outage, both choose the same step and the same Region, unless gdf knows more', async () => {
+  test('in an outage, pages and gdf choose the same step and Region, unless gdf has more information', async () => {
     const agreed = new Set<string>();
     await always(({ during, alarms }, world) => {
-      // gdf reaches both sides of a cut link.
+      // gdf reaches both sides of a network partition.
       if (world.outOfReach === 'the link') return;
       const { step, move } = adviceOf(during.reading, '');
       for (const { page, seen } of alarms) {
         expect(cacheDownPage(seen).todo).toEqual(page.todo);
-        // gdf lists the backups, and reads the last check of each Region. A page has only that of its own.
+        // gdf lists the backups and reads the last check in each Region. A page has only the local check.
         const isHidden =
           world.lacks === 'a backup' || (world.lacks === 'a subnet' && seen.refuge?.region !== page.region);
         expect(step).toBe(stepOf(seen) === 'Restore' && isHidden ? 'CorrectFindings' : stepOf(seen));
-        // The cluster that was deleted is restored in its place, which is no move.
+        // The deleted cluster is restored in place, which is not a cutover.
         expect(move?.to).toBe(step === 'ChooseBackup' ? undefined : page.requests?.[0]?.region);
         agreed.add(stepOf(seen));
       }
@@ -117,12 +120,12 @@ describe('a cache under backups', () => {
     expect(agreed.size).toBe(11);
   });
 
-  test('for the same move, both warn of a missing path, and that no service can use the cluster', () =>
+  test('for the same cutover, pages and gdf both warn about a missing network path and that no service can use the cluster', () =>
     always(({ scenes }) => {
-      // Behind a cut link, a page takes the other Region's services for lost, and gdf reads them.
+      // During a network partition, a page assumes that the other Region's services are down, but gdf can read them.
       for (const { world, pages, reading } of scenes.filter((each) => each.world.outOfReach !== 'the link')) {
         const { to = world.usedIn } = { ...adviceOf(reading, '').move };
-        // The move that gdf offers, or else the cluster in use.
+        // The cutover that gdf offers, or otherwise the active cluster.
         const kinds = to === world.usedIn ? ['restored', 'over'] : ['began'];
         for (const page of pages.filter(({ kind }) => kinds.includes(kind)))
           expect(caveatsOf(page)).toEqual(caveatsOf(leadOfCache(reading, '')));
@@ -148,16 +151,17 @@ describe('the ECS services of a datastore', () => {
   const always = alwaysIn(serviceWorlds, { play: playServices, numRuns: 36, examples });
   const leadIn = (status: Status): Lead => leadOfStatus(status, { flags: '', config });
 
-  /** The services that fare in one of these ways, in the Regions that answer and publish the new host. */
+  /** The services that have one of these outcomes, in the Regions that respond and publish the new host. */
   const faring = ({ services, oldRegion }: ServiceWorld, ...fates: Fate[]): string[] =>
     (oldRegion === 'follows' ? [east, west] : [east]).flatMap((region) =>
       (services[region] ?? []).flatMap((fate, i) => (fates.includes(fate) ? `production/${i} in ${region}` : [])),
     );
 
-  test('a service is stuck on a page if and only if gdf calls it stuck, unless its Region is behind', () =>
+  test('a page reports a service as stuck if and only if gdf does, unless its Region is behind', () =>
     always(({ scenes }) => {
       for (const { world, pages, status } of scenes) {
-        // The restart there is towards a replaced host, and only gdf compares that with the highest epoch.
+        // That Region restarts its services with an outdated host, and only gdf compares the host with the highest
+        // epoch.
         const current = pages.filter(({ region }) => region === east || world.oldRegion !== 'behind');
         const paged = current.flatMap(({ facts, region }) =>
           stated('ServiceStuck', facts).map(({ value }) => `${value} in ${region}`),
@@ -168,7 +172,7 @@ describe('the ECS services of a datastore', () => {
       }
     }));
 
-  test('a Region pages once that its services follow, as soon as gdf finds none of them lagging', () =>
+  test('a Region pages once that its services have the new endpoint, as soon as gdf finds none of them lagging', () =>
     always(({ scenes }) => {
       for (const region of [east, west]) {
         const doFollow = ({ services = [] }: Status): boolean => {
@@ -187,7 +191,7 @@ describe('the ECS services of a datastore', () => {
       }
     }));
 
-  test('the page of the failover and gdf warn alike that no service can use the cluster, and of the path it lacks', () =>
+  test('the failover page and gdf give the same warnings about services that cannot use the cluster and the missing network path', () =>
     always(({ failedOver, scenes }) => {
       // Only gdf reads which services have no tasks.
       for (const { status } of scenes.filter((each) => !each.status.services?.some(({ isIdle }) => isIdle))) {
@@ -197,7 +201,7 @@ describe('the ECS services of a datastore', () => {
       }
     }));
 
-  test('gdf exits with 0 only if no service lags, is idle only if no problem is open either, and no page is', () =>
+  test('gdf exits with 0 only if no service is lagging and is idle only if no problem is open, and no page gives the all-clear', () =>
     always(({ failedOver, scenes }) => {
       for (const { world, pages, status } of scenes) {
         const { state, isIdle } = leadIn(status);

@@ -33,7 +33,7 @@ const losingData: readonly StepCode[] = ['FailOver', 'FailOverIfLost', 'DeferTo'
 const passesReady = (status: Status): boolean =>
   readinessOfStatus({ place: () => ({}) as never }, status).every((each) => isReady(each, now));
 
-test('a page, a stopped run, gdf status and gdf ready give one verdict and one next step', () =>
+test('a page, a stopped run, gdf status and gdf ready agree on the verdict and the next step', () =>
   always(worlds, (world) => {
     const { evidence, beside, availability, status } = seenIn(world);
     const isServed = world.primary === 'well';
@@ -53,12 +53,12 @@ test('a page, a stopped run, gdf status and gdf ready give one verdict and one n
     });
     const state = { run: aRun({ trigger: 'manual' }), assessment: { ...assessmentOf(), evidence, decision } };
     const outcome = outcomeOf(state, { region: west, closedAt: instant(now) });
-    // gdf also has the checks of the primary's Region, so it may know what the standby cannot.
+    // gdf also has the checks from the primary Region, so it may have information that the standby does not.
     expect([status.availability.state, 'unknown']).toContain(availability.state);
-    // Whoever starts a run has chosen its Region, so the run defers to no other.
+    // The operator who starts a run has already chosen its Region, so the run does not defer to another Region.
     const { code } = nextStep(factsOfEvidence(evidence, { availability, beside }));
     if (code !== 'DeferTo') expect(outcomePage({ outcome, state, availability }).todo).toEqual(page.todo);
-    // gdf names the Region that is best placed. That Region's own page is not part of a world.
+    // gdf recommends the best-placed Region. That Region's page is not part of a world.
     const isFit = world.membership === 'associated' && !world.isStandbyDown;
     if (world.preferred === 'well' || (world.preferred === 'unable' && !isFit))
       return expect(factsOfStatus(status)).toMatchObject({ standby: { region: third }, leaving: undefined });
@@ -74,7 +74,7 @@ const unreadParts = fc.array(fc.tuple(fc.constantFrom(east, west), fc.constantFr
   maxLength: 12,
 });
 
-test('what gdf cannot read gives no all-clear, and no failover away from a healthy primary or to a dead standby', () =>
+test('missing data never leads to an all-clear, a failover away from a healthy primary, or a failover to a dead standby', () =>
   always(
     fc.tuple(worlds, unreadParts),
     ([world, unread]) => {
@@ -89,13 +89,13 @@ test('what gdf cannot read gives no all-clear, and no failover away from a healt
     600,
   ));
 
-test('if gdf reads nothing, it offers a longer timeout', () => {
+test('if gdf cannot read anything, it suggests a longer timeout', () => {
   const all = [east, west].flatMap((region) => parts.map((part) => [region, part] as const));
   const { status } = seenIn(calm, all);
   expect(todoOf(status, { flags: '', config })).toMatch(/could not be read.*--timeout/);
 });
 
-/** Most facts are absent most of the time, or the first rules would hide the others. */
+/** Most facts are usually absent. Otherwise, the first rules would hide the later ones. */
 const seldom = <const T>(...values: T[]) =>
   fc.oneof({ arbitrary: fc.constant(undefined), weight: 5 }, fc.constantFrom(...values));
 const rarely = fc.constantFrom(false, false, false, false, false, true);
@@ -168,7 +168,7 @@ const anyFacts: fc.Arbitrary<Facts> = fc.record({
   ),
 });
 
-test('for any facts, a failover needs a sign of an outage and a standby that was read, and an all-clear needs a proof', () =>
+test('for any facts, a failover requires evidence of an outage and a readable standby, and an all-clear requires proof', () =>
   always(
     anyFacts,
     (facts) => {
@@ -192,10 +192,14 @@ const unserved = { state: 'unserved', detail: 'd' } as const;
 const served = { state: 'served', detail: 'd' } as const;
 
 test.each<[StepCode, what: string, Partial<Facts>]>([
-  ['AnswerThoughServed', 'a run asks, and a test write passes', { asking: [west], availability: served }],
+  [
+    'AnswerThoughServed',
+    'a run requests approval, and a test write succeeds',
+    { asking: [west], availability: served },
+  ],
   [
     'Answer',
-    'a run asks, and only old data speaks against it',
+    'a run requests approval, and the only objection is stale data',
     { asking: [west], availability: { ...served, isDoubtful: true } },
   ],
   ['KeepWritersAway', 'the primary is replaced', { successor: west }],
@@ -204,19 +208,19 @@ test.each<[StepCode, what: string, Partial<Facts>]>([
     'a problem keeps the primary unpublished',
     { unpublished: west, problem: { reason: 'JournalBehind', region } },
   ],
-  ['Publish', 'only a reminder stands beside that', { unpublished: west, problem: { reason: 'NoStandby', region } }],
+  ['Publish', 'the only other problem is a reminder', { unpublished: west, problem: { reason: 'NoStandby', region } }],
 ])('the next step is %s if %s', (code, _, facts) => {
   const standby = { region, isDown: false, after: undefined };
   expect(nextStep({ ...factsOfVerdict(unserved, undefined), standby, ...facts }).code).toBe(code);
 });
 
-test('data that arrives while the Regions name different primaries comes from a takeover', () => {
+test('data that arrives while the Regions report different primaries is attributed to a takeover', () => {
   const { evidence } = seenIn({ ...calm, change: 'scaling' });
   const contested = { ...evidence, roles: { ...evidence.roles, disagree: [outside] } };
   expect([evidence, contested].map((each) => factsOfEvidence(each).underWay?.kind)).toEqual(['change', 'takeover']);
 });
 
-test('no run advises a failover to a standby of which neither the keys nor the heartbeat can be read', () => {
+test('no run recommends a failover to a standby whose keys and heartbeat are both unreadable', () => {
   const { evidence } = assessmentOf({ target: { faults: ['it rejects the credentials'], faultCodes: ['Unread'] } });
   const targets = (['unknown', 'stopped'] as const).map((verdict) =>
     failoverTarget(factsOfEvidence({ ...evidence, dataArriving: { ...evidence.dataArriving, verdict } })),
@@ -224,7 +228,7 @@ test('no run advises a failover to a standby of which neither the keys nor the h
   expect(targets).toEqual([undefined, west]);
 });
 
-test('READONLY shows a takeover only if the parameter names the primary', () => {
+test('READONLY indicates a takeover only if the parameter points to the primary', () => {
   const { evidence } = seenIn({ ...calm, change: 'scaling' });
   const availability = { ...unserved, refusal: 'READONLY' };
   const kinds = [east, west].map(
@@ -237,8 +241,8 @@ test('READONLY shows a takeover only if the parameter names the primary', () => 
 
 test.each([
   ['answers', east],
-  ['does not answer', undefined],
-])('a pass calls the primary unpublished only while it answers (it %s)', (_, unpublished) => {
+  ['does not respond', undefined],
+])('a pass reports the primary as unpublished only while it responds (it %s)', (_, unpublished) => {
   const groups = new Map([east, west].map((each) => [each, answered(groupView(east))] as const));
   const dark = unpublished ? [] : [[east, failed('dark')] as const];
   const published = new Map([[west, answered(recordOf(west, 2))]]);

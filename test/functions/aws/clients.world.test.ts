@@ -34,7 +34,7 @@ const ask = async (reach: CallProfile, answer: http.RequestListener) => {
   return { darkness: failureKindOf(error), tookMs: performance.now() - began, requests };
 };
 
-test('another Region that does not answer is dark after 2 s, and is asked only once', async () => {
+test('another Region that does not respond counts as unreachable after 2 s and is called only once', async () => {
   const { darkness, tookMs, requests } = await ask('there', () => {});
 
   expect({ darkness, requests }).toEqual({ darkness: 'dark', requests: 1 });
@@ -42,7 +42,7 @@ test('another Region that does not answer is dark after 2 s, and is asked only o
   expect(tookMs).toBeLessThan(2500);
 });
 
-test('an answer that stops halfway is unknown, and does not block the caller', async () => {
+test('a truncated response has an unknown outcome and does not block the caller', async () => {
   const { darkness, tookMs } = await ask('there', (_, response) => {
     response.writeHead(200, { 'content-type': 'application/x-amz-json-1.1' }).write('{"Param');
   });
@@ -50,12 +50,12 @@ test('an answer that stops halfway is unknown, and does not block the caller', a
   expect(tookMs).toBeLessThan(4500);
 });
 
-test('an HTML page with status 400 counts as an answer, and one with status 503 as dark', async () => {
+test('an HTML page counts as a response with status 400, and as unreachable with status 503', async () => {
   expect((await ask('there', (_, response) => response.writeHead(503).end('<html>'))).darkness).toBe('dark');
   expect((await ask('there', (_, response) => response.writeHead(400).end('<html>'))).darkness).toBe('refused');
 });
 
-test('a failed request to this Region is repeated', async () => {
+test('a failed request to this Region is retried', async () => {
   const { requests } = await ask('here', (_, response) => response.writeHead(500).end('{}'));
 
   expect(requests).toBe(3);

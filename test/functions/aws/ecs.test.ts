@@ -26,12 +26,12 @@ test.each<[string, Operation]>([
   expect(await answering('DescribeServices', answer).port.read(web)).toEqual({ outcome: 'answered', value: undefined }),
 );
 
-test('another failure in the answer is no proof that a service is missing', async () => {
+test('any other failure in the response does not prove that a service is missing', async () => {
   const { port } = answering('DescribeServices', () => ({ failures: [{ arn: 'web', reason: 'INTERNAL' }] }));
   expect(await port.read(web)).toMatchObject({ outcome: 'unknown' });
 });
 
-test('services are read ten at a time, with the defaults of ECS', async () => {
+test('services are read ten at a time, with the ECS defaults', async () => {
   const { port, inputs } = answering('DescribeServices', (input) => ({
     services: (input as { services: string[] }).services.map((serviceName) => ({
       serviceName,
@@ -64,7 +64,7 @@ test('in Express Mode, the primary deployment names the task definition', async 
   expect(await port.read(web)).toMatchObject({ value: { taskDefinition: 'of-PRIMARY', hasPauseHook: true } });
 });
 
-test('of the variables and the command of a container, only the hosts of ElastiCache are kept', async () => {
+test("only ElastiCache hosts are kept from a container's variables and command", async () => {
   const host = 'master.carts.abc123.use1.cache.amazonaws.com';
   const environment = [
     { name: 'REDIS_URL', value: `rediss://:an-invented.password@${host}:6379` },
@@ -90,7 +90,7 @@ test('an empty page of deployments is not the end of the list', async () => {
   expect(await port.wasDeployedSince(web, new Date())).toEqual({ outcome: 'answered', value: true });
 });
 
-test('a forced deployment changes no setting, and is not repeated after a server error', async () => {
+test('a forced deployment does not change any setting and is not retried after a server error', async () => {
   const { port, inputs } = answering('UpdateService', failing('ServerException', 500));
   expect(await port.restart(web)).toMatchObject({ outcome: 'dark' });
   expect(inputs).toEqual([{ ...web, forceNewDeployment: true }]);

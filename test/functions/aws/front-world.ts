@@ -13,7 +13,9 @@ import { aWorld } from '../a-world.ts';
 export const account = '111122223333';
 export const regions = ['us-east-1', 'us-west-2', 'eu-west-1'];
 
-/** A world in us-west-2 whose SDK clients send real requests to the sandbox's front. Everything is allowed. */
+/**
+ * Builds a world in us-west-2 whose SDK clients send real requests to the sandbox's front end. All calls are allowed.
+ */
 export const frontWorld = (services: readonly Service[], options: { faults?: Faults } = {}) => {
   const history = new History(realClock);
   const network = new Network(regions, history);
@@ -30,13 +32,13 @@ export const frontWorld = (services: readonly Service[], options: { faults?: Fau
   const { world, lines } = aWorld({
     transport: (deadlines) => directTransport(front, 'us-west-2', { clock: realClock, ...deadlines }),
   });
-  /** The calls that were answered, as `service:Operation region`. */
+  /** The calls that received a response, as `service:Operation region`. */
   const calls = () =>
     history.entries.filter(({ kind }) => kind === 'call').map(({ name, region }) => `${name} ${region}`);
   return { world, lines, network, history, calls };
 };
 
-/** A service that answers one operation from a list, in order; the last answer repeats. */
+/** Builds a service that responds to one operation from a list, in order. The last response repeats. */
 export const scripted = (id: ServiceId, operation: string, answers: readonly Operation[]): Service => {
   let next = 0;
   return {
@@ -51,7 +53,7 @@ export const scripted = (id: ServiceId, operation: string, answers: readonly Ope
   };
 };
 
-/** The journal of us-west-2 over an empty table. */
+/** The journal in us-west-2, backed by an empty table. */
 export const aJournal = async () => {
   const dynamodb = createDynamodb({ clock: realClock, history: new History(realClock), account, regions });
   await dynamodb.ensureTable('us-west-2', {

@@ -4,7 +4,7 @@ import { config } from '../../support/sessions.ts';
 import { aWorld } from '../a-world.ts';
 import { frontWorld, scripted } from './front-world.ts';
 
-/** A fake Lambda service that answers every invocation with this value. */
+/** A fake Lambda service that returns this value for every invocation. */
 const answering = (value: unknown, more: object = {}) => {
   const invoked: unknown[] = [];
   const service = scripted('lambda', 'Invoke', [
@@ -17,7 +17,7 @@ const answering = (value: unknown, more: object = {}) => {
 };
 const member = { region: 'us-east-1', replicationGroupId: 'sessions-use1' };
 
-test('TouchCache is called here, the witness in its own Region, and Reconcile elsewhere without waiting', async () => {
+test('TouchCache is invoked locally, the witness in its Region, and Reconcile in other Regions asynchronously', async () => {
   const touched = answering({ seenAt: 5 });
   expect(await touched.port.touch('sessions', { datastore: 'sessions' })).toEqual({ seenAt: 5 });
   expect(touched.invoked).toEqual([
@@ -30,12 +30,12 @@ test('TouchCache is called here, the witness in its own Region, and Reconcile el
   expect(witnessed.invoked).toMatchObject([{ name: 'failover-Witness', region: 'eu-west-1', payload: member }]);
 
   const nudged = answering(undefined, { StatusCode: 202, Payload: undefined });
-  // All datastores of a Region that returns nudge it at the same moment.
+  // When a Region recovers, all its datastores nudge it at the same moment.
   await Promise.all([nudged.port.nudge('us-east-1'), nudged.port.nudge('us-east-1')]);
   expect(nudged.invoked).toEqual([{ name: 'failover-Reconcile', type: 'Event', region: 'us-east-1', payload: {} }]);
 });
 
-test('an error of a called function keeps its name', async () => {
+test('an error from an invoked function keeps its name', async () => {
   const { port } = answering(
     { errorType: 'TimeoutError', errorMessage: 'out of time' },
     { FunctionError: 'Unhandled' },
@@ -46,11 +46,11 @@ test('an error of a called function keeps its name', async () => {
   });
 });
 
-test.each([[{}], [null], [{ seenAt: 'now' }]])('%j is refused as an answer of TouchCache', async (value) => {
+test.each([[{}], [null], [{ seenAt: 'now' }]])('%j is rejected as a TouchCache response', async (value) => {
   await expect(answering(value).port.touch('sessions', { datastore: 'sessions' })).rejects.toThrow();
 });
 
-test('a call of the witness without a configured witness fails as SettingMissing', async () => {
+test('calling the witness fails with SettingMissing if none is configured', async () => {
   const { world } = aWorld();
   const port = functions({ ...world, settings: { ...world.settings, config: { ...config, witness: undefined } } });
   await expect(port.witness(member)).rejects.toMatchObject({ name: 'SettingMissing' });

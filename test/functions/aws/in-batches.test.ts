@@ -28,7 +28,7 @@ test('requests at almost the same time share a call, up to the limit of each cal
   expect(sent).toEqual(['here: a b', 'here: c', 'there: a']);
 });
 
-test('a batch left over from an ended invocation delays nobody', async () => {
+test('a batch left over from an earlier invocation does not delay other requests', async () => {
   const { read, sent, asleep, pass } = batches();
   read('here', 'left behind');
   pass(60_000);

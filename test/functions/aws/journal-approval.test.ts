@@ -12,7 +12,8 @@ beforeEach(async () => {
 });
 
 /**
- * The time this many seconds after people were asked. The promotion is called at 5 s, and the approval expires at 9 s.
+ * Returns the time this many seconds after approval was requested. The promotion is called at 5 s, and the approval
+ * expires at 9 s.
  */
 const at = (second: number): string => instant(now + second * 1000);
 const intent: Intent = { ...promotedIntent, owner: 'run-1', calledAt: at(5) };
@@ -26,7 +27,7 @@ const asked = (parts: Partial<ApprovalRequest> = {}): ApprovalRequest => ({
 const take = (owner: string) => kept.claim('sessions', { claim: claimBy(owner), from: undefined });
 const incident = () => kept.readIncident('sessions');
 
-test('only the owner of the claim asks people; it then yields, and a newer request replaces the old one', async () => {
+test('only the claim owner can request approval; it then yields, and a newer request replaces the old one', async () => {
   await take('run-1');
   expect(await kept.ask('sessions', asked({ owner: 'run-2' }))).toBe(false);
   expect((await incident()).approval).toBeUndefined();
@@ -34,10 +35,10 @@ test('only the owner of the claim asks people; it then yields, and a newer reque
   expect(await incident()).toMatchObject({ claim: { yielding: true }, approval: { askedAt: at(1) } });
 });
 
-test('one write accepts the epoch and uses up the approval, which allows no other epoch', async () => {
+test('a single write accepts the epoch and consumes the approval, which cannot be used for another epoch', async () => {
   await take('run-1');
   await kept.ask('sessions', asked());
-  // The second attempt repeats our own write, whose answer was lost.
+  // The second attempt repeats our own write, whose response was lost.
   for (const _ of ['once', 'again']) expect(await kept.accept('sessions', intent, asked())).toBe(true);
   expect((await incident()).approval).toEqual(asked({ usedAt: at(5) }));
   const next = { ...intent, epoch: { counter: 3, region: west }, calledAt: at(6) };
@@ -46,11 +47,11 @@ test('one write accepts the epoch and uses up the approval, which allows no othe
 });
 
 test.each<[string, noted: ApprovalRequest | undefined, used: ApprovalRequest]>([
-  ['nobody was asked', undefined, asked()],
-  ['a later request stands', asked({ askedAt: at(2) }), asked()],
+  ['approval was not requested', undefined, asked()],
+  ['a later request is open', asked({ askedAt: at(2) }), asked()],
   ['it expired before the call', asked({ expiresAt: at(4) }), asked({ expiresAt: at(4) })],
-  ['another run asked', asked({ owner: 'run-0' }), asked()],
-])('an approval allows no epoch if %s', async (_, noted, used) => {
+  ['another run requested approval', asked({ owner: 'run-0' }), asked()],
+])('an approval does not allow an epoch if %s', async (_, noted, used) => {
   if (noted) {
     await take(noted.owner);
     await kept.ask('sessions', noted);
@@ -76,14 +77,14 @@ test('a run can decline only its own request, and only before it is used', async
 const separation = { calledAt: at(8), approval: asked({ asked: { ...asked().asked, action: 'separate' } }) };
 const note = (parts: Partial<typeof separation> = {}, epoch = intent.epoch) =>
   kept.noteSeparation('sessions', epoch, { ...separation, ...parts });
-/** A promotion under epoch 2 led to no writes, and people were asked about separation. */
+/** A promotion under epoch 2 did not restore writes, and approval for a separation was requested. */
 const stuck = async (): Promise<void> => {
   await take('run-1');
   await kept.accept('sessions', intent);
   await kept.ask('sessions', separation.approval);
 };
 
-test('one write notes the separation on its epoch and uses up the approval, only once', async () => {
+test('one write records the separation on its epoch and uses up the approval, only once', async () => {
   await stuck();
   for (const _ of ['once', 'again']) expect(await note()).toBe(true);
   expect(await note({ calledAt: at(9) })).toBe(false);
@@ -94,12 +95,12 @@ test('one write notes the separation on its epoch and uses up the approval, only
 });
 
 test.each<[string, change: () => Promise<unknown>, attempt: () => Promise<boolean>]>([
-  ['nobody has the claim', () => kept.release('sessions', 'run-1'), () => note()],
-  ['people were asked something newer', () => kept.ask('sessions', asked({ askedAt: at(3) })), () => note()],
-  ['people declined', () => kept.noteDecline('sessions', 'run-1', at(3)), () => note()],
+  ['no run has the claim', () => kept.release('sessions', 'run-1'), () => note()],
+  ['a newer approval request exists', () => kept.ask('sessions', asked({ askedAt: at(3) })), () => note()],
+  ['an operator declined', () => kept.noteDecline('sessions', 'run-1', at(3)), () => note()],
   ['the intent has another epoch', async () => {}, () => note({}, { counter: 3, region: west })],
   ['the approval expired', async () => {}, () => note({ calledAt: at(10) })],
-])('no separation is noted if %s', async (_, change, attempt) => {
+])('no separation is recorded if %s', async (_, change, attempt) => {
   await stuck();
   await change();
   expect(await attempt()).toBe(false);

@@ -28,7 +28,7 @@ test('an empty journal has no claim and no memories', async () => {
 test.each([
   ['a free claim', undefined],
   ['the claim of a dead run', claimBy('old')],
-])('if several runs take %s at once, exactly one gets it', async (_, from) => {
+])('if several runs try to take %s concurrently, exactly one gets it', async (_, from) => {
   if (from) await take('old');
   const owners = ['a', 'b', 'c', 'd', 'e', 'f'];
   const won = await Promise.all(owners.map((owner) => take(owner, from)));
@@ -39,17 +39,17 @@ test.each([
 test.each<[boolean, string, owner: string, from: Claim | undefined]>([
   [true, 'its owner renews it', 'run-1', undefined],
   [false, 'another run wants it', 'run-2', undefined],
-  [false, 'another run judged the claim of a third', 'run-2', claimBy('run-0')],
-  [false, 'it was renewed since it was judged', 'run-2', claimBy('run-1', { since: instant(now - 1000) })],
-  [false, 'it yielded when it was judged, and does not now', 'run-2', claimBy('run-1', { yielding: true })],
-  [true, 'it still is what was judged', 'run-2', claimBy('run-1')],
+  [false, "another run evaluated a third run's claim", 'run-2', claimBy('run-0')],
+  [false, 'it was renewed after it was evaluated', 'run-2', claimBy('run-1', { since: instant(now - 1000) })],
+  [false, 'it was yielding when it was evaluated, but no longer is', 'run-2', claimBy('run-1', { yielding: true })],
+  [true, 'it is unchanged since it was evaluated', 'run-2', claimBy('run-1')],
 ])('the claim of run-1 is taken: %s, if %s', async (taken, _, owner, from) => {
   await take('run-1');
   expect(await take(owner, from)).toBe(taken);
   expect((await incident()).claim?.owner).toBe(taken ? owner : 'run-1');
 });
 
-test('only the owner of a claim can yield or release it, and only its question becomes moot', async () => {
+test("only the claim owner can yield or release the claim, and only the owner's approval request becomes obsolete", async () => {
   await take('run-1');
   expect(await kept.setYielding('sessions', 'run-2', true)).toBe(false);
   expect(await kept.release('sessions', 'run-2')).toBe(false);
@@ -70,7 +70,7 @@ test('only the owner of the claim can accept an epoch, and a repeated write of t
   await take('run-1', claimBy('run-2'));
   for (const _ of ['once', 'again']) expect(await kept.accept('sessions', intent('run-1'))).toBe(true);
   expect(await kept.accept('sessions', intent('run-1', { calledAt: instant(now) }))).toBe(false);
-  // A late duplicate of the write must not remove the progress that was noted since.
+  // A late duplicate of the write must not remove the progress that was recorded since.
   await kept.noteProgress('sessions', epoch, { verifiedAt: instant(now) });
   expect(await kept.accept('sessions', intent('run-1'))).toBe(false);
   expect((await incident()).intent).toEqual(intent('run-1', { verifiedAt: instant(now) }));
@@ -90,7 +90,7 @@ test.each([
   expect((await incident()).epoch).toEqual(expected ? next : { counter: 2, region: west });
 });
 
-test('progress is noted only on the intent of the same epoch', async () => {
+test('progress is recorded only on the intent of the same epoch', async () => {
   await take('run-1');
   await kept.accept('sessions', intent('run-1'));
   const progress = { publishedAt: instant(now) };
@@ -101,7 +101,7 @@ test('progress is noted only on the intent of the same epoch', async () => {
 });
 
 test.each(['500-after', 'reset'] as const)(
-  'a write whose answer was lost (%s) is repeated, and succeeds',
+  'a write whose response was lost (%s) is retried and succeeds',
   async (kind) => {
     let writes = 0;
     const plan = ({ operation }: { operation: string }) => {
@@ -132,7 +132,7 @@ test('memories are read back as they were written', async () => {
   expect(await kept.readReconcile('sessions')).toEqual(reconcile);
 });
 
-test('of two checks that read the same memory, only the first one replaces it', async () => {
+test('if two checks read the same memory, only the first replaces it', async () => {
   const at = (lookedAt: number) => ({ datastore: 'sessions', lookedAt, role: 'SECONDARY' as const, shards: [] });
   await kept.writeProbe(at(1), undefined);
   await kept.writeProbe(at(2), undefined);
@@ -158,7 +158,7 @@ test('an item with an attribute type that the journal never writes is unreadable
   expect(() => fromItem({ data: { B: new Uint8Array([1]) } })).toThrow('an attribute of an unexpected type');
 });
 
-test('without the name of its table, the journal fails as SettingMissing', () => {
+test('without a table name, the journal fails with SettingMissing', () => {
   const { world } = aWorld();
   expect(() => journal({ ...world, settings: { ...world.settings, journalTable: undefined } })).toThrow(
     expect.objectContaining({ name: 'SettingMissing', message: expect.stringContaining('JOURNAL_TABLE') }),

@@ -55,7 +55,7 @@ test.each([
   },
 );
 
-test('a limit of zero is none', async () => {
+test('a limit of zero means no limit', async () => {
   const CacheUsageLimits = { DataStorage: { Maximum: 0, Unit: 'GB' }, ECPUPerSecond: { Maximum: 5000 } };
   const DescribeServerlessCaches = () => ({ ServerlessCaches: [{ Status: 'AVAILABLE', CacheUsageLimits }] });
   const view = await clusters(worldOf(serverless, { DescribeServerlessCaches })).read(atHome.id, home);
@@ -68,7 +68,7 @@ test('a subnet is read with its Availability Zone', async () => {
   expect(await prerequisites(world).subnet('subnet-1')).toEqual({ vpc: 'vpc-1', zone: 'us-west-2a' });
 });
 
-test('an IAM token says that its cache is serverless', async () => {
+test('an IAM token specifies that its cache is serverless', async () => {
   const access = { tls: true, auth: { iam: { user: 'failover' } } };
   const tokenOf = (cache: BackedUpCache) => secrets(worldOf({ ...cache, access }, {})).credentials('catalog', away);
   expect((await tokenOf(serverless))?.password).toContain('ResourceType=ServerlessCache');
@@ -82,14 +82,17 @@ const group = (Description: string) => () => ({
 
 test.each([
   ['the node', 'available', node, notFound('ReplicationGroup')],
-  ['the node, beside a group of somebody else', 'available', node, group('other')],
-  ['the restored group, beside a node that was created again', 'creating', node, group('catalog, restored from b')],
+  ["the node, alongside someone else's group", 'available', node, group('other')],
+  ['the restored group, alongside a node that was created again', 'creating', node, group('catalog, restored from b')],
   ['any group, once the node is gone', 'creating', notFound('CacheCluster'), group('other')],
   ['nothing', undefined, notFound('CacheCluster'), notFound('ReplicationGroup')],
-])('the id of a lone node leads to %s', async (_, status, DescribeCacheClusters, DescribeReplicationGroups) => {
-  const world = worldOf({ ...withSpare, kind: 'node' }, { DescribeCacheClusters, DescribeReplicationGroups });
-  expect((await clusters(world).read(atHome.id, home))?.status).toBe(status);
-});
+])(
+  'the id of a standalone node resolves to %s',
+  async (_, status, DescribeCacheClusters, DescribeReplicationGroups) => {
+    const world = worldOf({ ...withSpare, kind: 'node' }, { DescribeCacheClusters, DescribeReplicationGroups });
+    expect((await clusters(world).read(atHome.id, home))?.status).toBe(status);
+  },
+);
 
 test.each([
   ['serverless', 'carts', { DescribeServerlessCaches: notFound('ServerlessCache') }],

@@ -25,7 +25,7 @@ const dataOf = (Values: number[], more: object = {}) => ({
   StatusCode: 'Complete',
   ...more,
 });
-/** The monitoring port over these operations, and the inputs of `GetMetricData`. */
+/** Builds the monitoring port from these operations, and captures the `GetMetricData` inputs. */
 const over = (operations: Record<string, Operation>) => {
   const asked: unknown[] = [];
   const answer: Operation = (input, call) => {
@@ -36,7 +36,7 @@ const over = (operations: Record<string, Operation>) => {
   return { port: monitoring(world), asked, calls };
 };
 
-test('composite and metric alarms are read with an hour of data, newest first', async () => {
+test('composite and metric alarms are read with an hour of data, latest first', async () => {
   const { port, asked } = over({
     DescribeAlarms: () => ({
       MetricAlarms: [metricAlarm()],
@@ -77,9 +77,9 @@ const mathOf = (Period: number) => ({
 test.each<[what: string, minutes: number, periodSeconds: number, alarm: object]>([
   ['an alarm with a period of an hour', 180, 3600, { Period: 3600 }],
   // An expression may depend on the whole window, so a longer window would change its result.
-  ['an alarm by metric math', 3, 60, mathOf(60)],
-  ['an alarm by metric math over five minutes', 15, 300, mathOf(300)],
-])('of %s, the last three periods are read: %d minutes', async (_, minutes, periodSeconds, alarm) => {
+  ['a metric math alarm', 3, 60, mathOf(60)],
+  ['a metric math alarm over five minutes', 15, 300, mathOf(300)],
+])('for %s, the last three periods are read: %d minutes', async (_, minutes, periodSeconds, alarm) => {
   const { port, asked } = over({
     DescribeAlarms: () => ({ MetricAlarms: [metricAlarm(alarm)] }),
     GetMetricData: ({ MetricDataQueries }) => ({
@@ -92,7 +92,7 @@ test.each<[what: string, minutes: number, periodSeconds: number, alarm: object]>
   expect(asked).toMatchObject([{ StartTime: minute(minutes), EndTime: minute(0) }]);
 });
 
-test('all pages of alarms and data are read; a failed page fails the reading, and no names need no call', async () => {
+test('all pages of alarms and data are read, a failed page fails the read, and an empty list of names skips the call', async () => {
   const pages: Record<string, Operation> = {
     DescribeAlarms: ({ NextToken }) =>
       NextToken
@@ -125,7 +125,7 @@ test.each([
   [3, ['a', 'b', 'c']],
   [undefined, ['c']],
   [undefined, []],
-])('the replication lag is the largest of the newest values: %s for the nodes %j', async (value, nodes) => {
+])('the replication lag is the largest of the latest values: %s for the nodes %j', async (value, nodes) => {
   const lags: Record<string, number[]> = { a: [1, 90], b: [3] };
   const { port } = over({
     GetMetricData: ({ MetricDataQueries }) => ({
@@ -145,7 +145,7 @@ test.each([
   ['AT_LEAST(2, ALARM, (a, b c ,"d, (e)")) AND OK(f)', ['a', 'b c', 'd, (e)', 'f']],
   ['AT_LEAST(50%, NOT OK, (arn:aws:cloudwatch:us-west-2:111122223333:alarm:a))', ['a']],
   ['TRUE', []],
-])('the rule %s names the alarms %j', (rule, expected) => {
+])('the rule %s references the alarms %j', (rule, expected) => {
   expect(childrenOf(rule)).toEqual(expected);
 });
 
@@ -154,7 +154,7 @@ test.each([
   ['GreaterThanOrEqualToThreshold', [true, true]],
   ['LessThanThreshold', [false, false]],
   ['LessThanOrEqualToThreshold', [true, false]],
-  // An alarm by anomaly detection has a band instead of a threshold.
+  // An anomaly detection alarm has a band instead of a threshold.
   ['LessThanLowerThreshold', [undefined, undefined]],
 ])('with the operator %s and threshold 5, the values 5 and 6 breach: %j', (ComparisonOperator, expected) => {
   const alarm = { AlarmName: 'a', StateValue: 'OK' as const, Threshold: 5, ComparisonOperator };
@@ -165,7 +165,7 @@ test.each([
   expect(recent.map(({ breaches }) => breaches)).toEqual(expected);
 });
 
-test.each(['GREEN', 'ok', 5])('the unknown alarm state %s is refused', (StateValue) => {
+test.each(['GREEN', 'ok', 5])('the unknown alarm state %s is rejected', (StateValue) => {
   const alarm = { AlarmName: 'a', StateValue } as Parameters<typeof metricView>[0];
   expect(() => metricView(alarm, [])).toThrow('an unknown alarm state');
 });
@@ -176,17 +176,20 @@ const refusesTheType = () => {
 
 test.each([
   ['has one', () => ({ LogAlarms: [{ AlarmName: 'logged', StateValue: 'ALARM' }] }), ['metric', 'log']],
-  ['does not know that type', refusesTheType, ['metric']],
-])('a name that no other alarm has is looked up as a log alarm, in a Region that %s', async (_, logAlarms, kinds) => {
-  const asked: unknown[] = [];
-  const { port } = over({
-    DescribeAlarms: ({ AlarmNames, AlarmTypes }) => {
-      if (!AlarmTypes.includes('LogAlarm')) return { MetricAlarms: [metricAlarm()] };
-      asked.push(AlarmNames);
-      return logAlarms();
-    },
-  });
-  await port.readAlarms(west, ['errors']);
-  expect(await port.readAlarms(west, ['errors', 'logged'])).toMatchObject({ value: kinds.map((kind) => ({ kind })) });
-  expect(asked).toEqual([['logged']]);
-});
+  ['does not support that type', refusesTheType, ['metric']],
+])(
+  'a name that matches no other alarm is looked up as a log alarm, in a Region that %s',
+  async (_, logAlarms, kinds) => {
+    const asked: unknown[] = [];
+    const { port } = over({
+      DescribeAlarms: ({ AlarmNames, AlarmTypes }) => {
+        if (!AlarmTypes.includes('LogAlarm')) return { MetricAlarms: [metricAlarm()] };
+        asked.push(AlarmNames);
+        return logAlarms();
+      },
+    });
+    await port.readAlarms(west, ['errors']);
+    expect(await port.readAlarms(west, ['errors', 'logged'])).toMatchObject({ value: kinds.map((kind) => ({ kind })) });
+    expect(asked).toEqual([['logged']]);
+  },
+);

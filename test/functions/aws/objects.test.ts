@@ -11,7 +11,10 @@ afterEach(() => {
   server.removeAllListeners('request').close().closeAllConnections();
 });
 
-/** Reads a file from a server that announces `bytes`, and sends 4 MB. With S3's checksum, the SDK wraps the stream. */
+/**
+ * Reads a file from a server that declares a size of `bytes` but sends 4 MB. With an S3 checksum, the SDK wraps the
+ * stream.
+ */
 const read = async (bytes: number) => {
   const body = Buffer.alloc(4_000_000, 'x');
   const checksum = Buffer.from(crc32(body).toString(16).padStart(8, '0'), 'hex').toString('base64');

@@ -29,7 +29,7 @@ test('a record is created, read back unchanged, and replaced in one batch that s
   expect(await port.read(zone, name)).toEqual([cname('two.example')]);
 });
 
-test('a protected record is reported as a conflict, although the SDK does not know that error', async () => {
+test('a protected DNS record is reported as a conflict, although the SDK does not recognise that error', async () => {
   const route53 = createRoute53({ clock: realClock, history: new History(realClock), delays: { apply: 0, insync: 0 } });
   route53.createZone({ id: zone, name: 'example.internal', private: true });
   const port = records(frontWorld([route53]).world);

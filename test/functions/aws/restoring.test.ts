@@ -22,12 +22,12 @@ test.each([
   ['familyOf', 'valkey8', undefined],
   ['keyState', 'Enabled', undefined],
   ['isSecurityGroupIn', true, false],
-] as const)('%s tells a resource that exists from one that does not', async (call, there, absent) => {
+] as const)('%s distinguishes an existing resource from a missing one', async (call, there, absent) => {
   const answers = ['there', 'gone'].map((name) => read[call](name, 'vpc-00000000000000001'));
   expect(await Promise.all(answers)).toEqual([there, absent]);
 });
 
-test('a denial by EC2 is a failure with its code, and not an absent security group', async () => {
+test('an EC2 denial is a failure with its error code, not a missing security group', async () => {
   const deny = () => Promise.reject(new AwsError('UnauthorizedOperation', 'not allowed', { status: 403 }));
   const denying = prerequisites(frontWorld([scripted('ec2', 'DescribeSecurityGroups', [deny])]).world);
   const error = { name: 'UnauthorizedOperation', message: 'not allowed', $metadata: { httpStatusCode: 403 } };
@@ -56,15 +56,18 @@ test.each([
 test.each<[string, Partial<ClusterOrder>, object]>([
   ['durable', { userGroups: ['App'], kept: { durability: 'sync' } }, { durability: 'sync', userGroup: 'app' }],
   ['optional-tls', { kept: { isTlsOptional: true } }, { isTlsOptional: true }],
-])('a cluster names its backup and its test, and has the settings of its order: %s', async (id, more, settings) => {
-  const names = { replicationGroupId: id, cache: 'catalog', backup: 'catalog-202612220000', testedBy: 'one' };
-  const engine = { engine: 'valkey', engineVersion: '9.0', nodeType: 'cache.r7g.large', port: 6379, replicas: 1 };
-  const network = { tls: true, subnetGroup: 'caches', securityGroups: [] };
-  const { create, read: describe } = clusters(world);
-  await create({ ...names, ...engine, ...network, slots: [], files: [], ...more }, undefined);
-  expect(await describe(id)).toMatchObject({
-    backup: names.backup,
-    testedBy: 'one',
-    settings: { ...settings, tls: true },
-  });
-});
+])(
+  'a cluster identifies its backup and its test, and has the settings from its create request: %s',
+  async (id, more, settings) => {
+    const names = { replicationGroupId: id, cache: 'catalog', backup: 'catalog-202612220000', testedBy: 'one' };
+    const engine = { engine: 'valkey', engineVersion: '9.0', nodeType: 'cache.r7g.large', port: 6379, replicas: 1 };
+    const network = { tls: true, subnetGroup: 'caches', securityGroups: [] };
+    const { create, read: describe } = clusters(world);
+    await create({ ...names, ...engine, ...network, slots: [], files: [], ...more }, undefined);
+    expect(await describe(id)).toMatchObject({
+      backup: names.backup,
+      testedBy: 'one',
+      settings: { ...settings, tls: true },
+    });
+  },
+);

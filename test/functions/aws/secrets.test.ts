@@ -39,7 +39,7 @@ test.each([
   expect(await credentials(secret(value))).toEqual({ password: 'hunter2' });
 });
 
-test('the user is found beside a password of another spelling', async () => {
+test('the user is found when the password field has a different spelling', async () => {
   const auth = secret('{"REDIS_USER":"app","REDIS_PASSWORD":"hunter2","DB_USER":"other"}');
   expect(await credentials(auth)).toEqual({ username: 'app', password: 'hunter2' });
 });
@@ -53,14 +53,14 @@ test.each([
   '{"password":"hunter2"',
   '{"pass":"hunter2"}',
   '{"password":["hunter2"]}',
-])('a secret that is %s is refused, and the error does not quote it', async (value) => {
+])('a secret that is %s is rejected, and the error does not quote it', async (value) => {
   await expect(credentials(secret(value))).rejects.toMatchObject({
     name: 'SettingMissing',
     message: expect.not.stringContaining('hunter2'),
   });
 });
 
-test('the error names a Region without a secret, or a datastore that is not configured', async () => {
+test('the error identifies a Region without a secret, or a datastore that is not configured', async () => {
   await expect(credentials({ secret: {} })).rejects.toThrow(/sessions\.access\.auth\.secret\.us-west-2/);
   await expect(credentials('none', west, 'other')).rejects.toThrow(/datastores\.other/);
 });

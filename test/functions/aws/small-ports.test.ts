@@ -36,18 +36,18 @@ test('each write gives a parameter a higher version, and any Region can read it'
 
 test.each<[outcome: string, what: string, answer: Operation]>([
   ['refused', 'may not be read', refusing('AccessDeniedException')],
-  ['unknown', 'has a value that is no text', () => ({ Parameters: [{ Name: '/x', Value: 5, Version: 1 }] })],
+  ['unknown', 'has a value that is not text', () => ({ Parameters: [{ Name: '/x', Value: 5, Version: 1 }] })],
   [
     'unknown',
-    'has a version that is no whole number',
+    'has a version that is not an integer',
     () => ({ Parameters: [{ Name: '/x', Value: 'a', Version: 1.5 }] }),
   ],
-  ['unknown', 'is missing in the answer', () => ({ Parameters: [], InvalidParameters: [] })],
+  ['unknown', 'is missing in the response', () => ({ Parameters: [], InvalidParameters: [] })],
 ])('a parameter is %s, not absent, if it %s', async (outcome, _, answer) => {
   expect(await parameters(worldOf('ssm', 'GetParameters', answer)).read('us-west-2', '/x')).toMatchObject({ outcome });
 });
 
-test('a throttled read is repeated in this Region, and not in another one', async () => {
+test('a throttled read is retried in this Region, and not in another one', async () => {
   for (const [region, outcome] of [
     ['us-west-2', 'answered'],
     ['us-east-1', 'refused'],
@@ -63,7 +63,7 @@ test('a throttled read is repeated in this Region, and not in another one', asyn
   }
 });
 
-test('a write that meets another writer is repeated, but not for ever', async () => {
+test('a write that conflicts with another writer is retried a limited number of times', async () => {
   const ssm = createSsm({ clock: realClock, history: new History(realClock), account });
   let elapsedMs = 0;
   const sleep = async (): Promise<void> => {
@@ -76,7 +76,7 @@ test('a write that meets another writer is repeated, but not for ever', async ()
   await expect(port.write('/x', 'two')).rejects.toMatchObject({ name: 'TooManyUpdates' });
 });
 
-test('parameters that are read at once share calls, and each reader gets its own value', async () => {
+test('concurrent parameter reads share calls, and each reader gets its own value', async () => {
   const ssm = createSsm({ clock: realClock, history: new History(realClock), account });
   const { world, calls } = frontWorld([ssm]);
   const port = parameters(world);
@@ -103,7 +103,7 @@ test('an execution with the same name is started once', async () => {
   await expect(start(refusing('InvalidName'))).rejects.toThrow();
 });
 
-test('an execution is running, ended or gone, and a failed look is an error', async () => {
+test('an execution is running, ended or gone, and a failed lookup is an error', async () => {
   const status = (answer: Operation) => executions(worldOf('states', 'DescribeExecution', answer)).status(arn);
   const is = (status: string, stopDate?: Date) => () => ({
     executionArn: arn,
@@ -119,7 +119,7 @@ test('an execution is running, ended or gone, and a failed look is an error', as
   await expect(status(refusing('AccessDeniedException'))).rejects.toMatchObject({ name: 'AccessDeniedException' });
 });
 
-test('an event that EventBridge refuses is an error, although the status is 200', async () => {
+test('an event that EventBridge rejects is an error, although the status is 200', async () => {
   const emit = (answer: object) =>
     bus(worldOf('events', 'PutEvents', () => answer)).emit({ type: 'Failover closed', detail: {} });
   await emit({ FailedEntryCount: 0, Entries: [{ EventId: 'e' }] });
@@ -127,7 +127,7 @@ test('an event that EventBridge refuses is an error, although the status is 200'
   await expect(emit(refused)).rejects.toThrow(/no room/);
 });
 
-test('a message that SQS refuses is an error, although the status is 200', async () => {
+test('a message that SQS rejects is an error, although the status is 200', async () => {
   const send = (Failed: readonly object[]) => {
     const world = worldOf('sqs', 'SendMessageBatch', () => ({ Successful: [], Failed }));
     const settings = { ...world.settings, queueUrl: `https://sqs.us-west-2.amazonaws.com/${account}/checks` };
@@ -137,7 +137,7 @@ test('a message that SQS refuses is an error, although the status is 200', async
   await expect(send([{ Id: '0', SenderFault: false, Code: 'X', Message: 'no room' }])).rejects.toThrow(/no room/);
 });
 
-test('the listing of a bucket has the files of all pages', async () => {
+test('a bucket listing includes the files from all pages', async () => {
   const file = (Key: string) => ({ Key, Size: 1, ETag: '"1"', LastModified: new Date(0) });
   const answer: Operation = ({ ContinuationToken }) =>
     ContinuationToken === 'next'
@@ -147,14 +147,14 @@ test('the listing of a bucket has the files of all pages', async () => {
   expect(listed.map(({ key }) => key)).toEqual(['older', 'newer']);
 });
 
-test('a refused export of a snapshot is an error, unless ElastiCache is only busy', async () => {
+test('a rejected export of a snapshot is an error, unless ElastiCache is only busy', async () => {
   const refusedWith = (code: string) =>
     snapshots(worldOf('elasticache', 'CopySnapshot', refusing(code))).export('catalog-202612220000', 'backups');
   await refusedWith('InvalidSnapshotState');
   await expect(refusedWith('AccessDenied')).rejects.toMatchObject({ name: 'AccessDenied' });
 });
 
-test('the shards of a snapshot are in the order of its files, in whichever order ElastiCache lists them', async () => {
+test('snapshot shards are sorted in file order, regardless of the order in which ElastiCache lists them', async () => {
   const node = (NodeGroupId: string, Slots: string) => ({ NodeGroupId, NodeGroupConfiguration: { Slots } });
   const NodeSnapshots = [node('0002', '8192-16383'), node('0001', '0-8191')];
   const facts = { SnapshotStatus: 'available', Engine: 'valkey', EngineVersion: '8.0', CacheNodeType: 'any' };
@@ -183,7 +183,7 @@ test.each([undefined, 'a key'])('a restored cluster is encrypted at rest, with t
 test.each([
   ['ThrottlingException', 'ThrottlingException'],
   ['InvalidParameterValue', 'ClusterRefused'],
-])('an order for a cluster that ElastiCache answers with %s ends with %s', async (code, name) => {
+])('a create request to which ElastiCache responds with %s ends with %s', async (code, name) => {
   const port = clusters(worldOf('elasticache', 'CreateReplicationGroup', refusing(code)));
   await expect(port.create(order as never, undefined)).rejects.toMatchObject({ name });
 });

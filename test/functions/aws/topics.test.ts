@@ -7,7 +7,7 @@ import { frontWorld, scripted } from './front-world.ts';
 const arn = (name: string): string => `arn:aws:sns:us-west-2:111122223333:${name}`;
 const all = ['chat', 'pager', 'plain'];
 
-/** A pager with three topics, of which some refuse every message. */
+/** Builds a pager with three topics, some of which reject every message. */
 const pagerWith = (refusing: readonly string[], { fewerWakes = false } = {}) => {
   const composites: string[] = [];
   const took: string[] = [];
@@ -34,10 +34,10 @@ test.each<[refusing: string[], isSent: boolean, what: string, Message]>([
   [['chat'], true, 'wakes', waking],
   [['plain'], true, 'wakes', waking],
   [['plain', 'pager'], false, 'wakes', waking],
-  [['plain', 'pager'], true, 'wakes nobody', quiet],
-  [['plain', 'chat'], false, 'wakes nobody', quiet],
+  [['plain', 'pager'], true, 'does not open an incident', quiet],
+  [['plain', 'chat'], false, 'does not open an incident', quiet],
 ])(
-  'if %j refuse, the other topics get the page. It counts as sent: %s, if it %s',
+  'if %j reject the page, the other topics receive it. It counts as sent: %s, if it %s',
   async (refusing, isSent, _, page) => {
     const { port, took } = pagerWith(refusing);
     const result = await port.page(page).then(() => 'sent', String);
@@ -48,15 +48,15 @@ test.each<[refusing: string[], isSent: boolean, what: string, Message]>([
 
 test.each<[refusing: string, what: string, told: string[], Message]>([
   ['pager', 'wakes', ['chat', 'plain'], waking],
-  ['pager', 'wakes nobody', [], quiet],
+  ['pager', 'does not open an incident', [], quiet],
   ['chat', 'wakes', [], waking],
-])('if %s refuses a page that %s, %j hear that nobody was paged', async (refusing, _, told, page) => {
+])('if %s rejects a page that %s, %j are notified that no one was paged', async (refusing, _, told, page) => {
   const { port, notPaged } = pagerWith([refusing]);
   await port.page(page);
   expect(notPaged.toSorted()).toEqual(told);
 });
 
-test('only the pager hears of an end that needs no page, and a test names the topic that refuses', async () => {
+test('only the pager is notified of a resolution that does not need a page, and a test reports the topic that rejects it', async () => {
   const { port, took } = pagerWith(['chat']);
   await port.resolve(quiet);
   expect(took).toEqual(['pager']);

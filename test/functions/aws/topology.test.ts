@@ -47,7 +47,7 @@ const membersFrom = (...answers: Operation[]) =>
 const readMember = (parts: object = {}) =>
   topology(membersFrom(() => ({ ReplicationGroups: [member(parts)] }))).readMember(west, 'sessions-usw2');
 
-test('a Global Datastore is read with its members, from any page of the answer', async () => {
+test('a Global Datastore is read with its members, from any page of the response', async () => {
   // AWS returns the members only if `ShowMemberInfo` is set.
   const answer: Operation = ({ Marker, ShowMemberInfo }) =>
     Marker
@@ -69,7 +69,7 @@ test.each<[outcome: string, what: string, answer: Operation]>([
   ['unknown', 'the members are missing', () => ({ GlobalReplicationGroups: [group({ Members: undefined })] })],
   ['unknown', 'the status is missing', () => ({ GlobalReplicationGroups: [group({ Status: undefined })] })],
   ['unknown', 'the group is missing', () => ({ GlobalReplicationGroups: [] })],
-  ['refused', 'AWS knows no such group', refuse('GlobalReplicationGroupNotFoundFault', 404)],
+  ['refused', 'the group does not exist', refuse('GlobalReplicationGroupNotFoundFault', 404)],
   ['refused', 'AWS throttles', refuse('Throttling', 400)],
   ['dark', 'AWS fails', refuse('InternalFailure', 500)],
 ])('another Region is %s if %s, after one attempt', async (outcome, _, answer) => {
@@ -78,7 +78,7 @@ test.each<[outcome: string, what: string, answer: Operation]>([
   expect(from.calls()).toHaveLength(1);
 });
 
-test('a failed request to this Region is repeated, unless the caller asks for one attempt', async () => {
+test('a failed request to this Region is retried, unless the caller asks for one attempt', async () => {
   const answers: Operation[] = [refuse('InternalFailure', 500), () => ({ ReplicationGroups: [member()] })];
   expect(await topology(membersFrom(...answers)).readMember(west, 'sessions-usw2')).toMatchObject({
     outcome: 'answered',
@@ -132,7 +132,7 @@ const calls = {
   },
 };
 test.each(Object.entries(calls))(
-  '%s names the local replication group, and is sent once even if it fails',
+  '%s specifies the local replication group and is sent once, even if it fails',
   async (name, it) => {
     const inputs: unknown[] = [];
     const taken: Operation = (input) => {

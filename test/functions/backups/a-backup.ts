@@ -16,7 +16,7 @@ export const [atHome, abroad] = [
 export const spare = { region: home, id: 'catalog-use1-b' };
 const settings = { subnetGroup: 'caches', securityGroups: ['sg-0'] };
 
-/** The same cache with a spare at home, and without a path between its Regions. */
+/** The same cache with a spare in the home Region, and without a network path between its Regions. */
 export const withSpare: BackedUpCache = {
   ...catalog,
   restore: { [home]: { ...settings, spare: spare.id }, [away]: settings },
@@ -46,7 +46,7 @@ export const manifest: Manifest = {
 
 const inSubnets = { subnets: ['subnet-1', 'subnet-2'], securityGroups: ['sg-0'] };
 
-/** The same cache, and the same backup, if it is serverless. It does not say which keys expire. */
+/** Serverless versions of the same cache and backup. A serverless cache does not report which keys expire. */
 export const serverless: BackedUpCache = {
   ...withSpare,
   kind: 'serverless',
@@ -77,7 +77,7 @@ export const aRestoration = (more: Partial<Restoration> = {}): Restoration => ({
   ...more,
 });
 
-/** The parameter at home, which ElastiCache contradicts. */
+/** The parameter in the home Region, which ElastiCache contradicts. */
 export const aDoubt = {
   region: home,
   parameter: {
@@ -92,7 +92,7 @@ export const aDoubt = {
   why: 'it is wrong',
 } as const;
 
-/** What the cluster of a Region holds. Without `keys`, it cannot be counted. */
+/** Builds the key count for a Region's cluster. Without `keys`, the cluster cannot be counted. */
 export const counted = (region: string, keys?: number): Counted => ({
   region,
   id: String(catalog.replicationGroups[region]),

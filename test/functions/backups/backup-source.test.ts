@@ -18,10 +18,13 @@ test.each([
   [third, [], [home, away, third], home],
   [third, [home], [home, away, third], away],
   [third, [home], [home, third], undefined],
-])('with the primary in %s, %j silent, and members in %j, %s makes the backup', (primary, silent, members, maker) => {
-  const datastore = { replicationGroups: Object.fromEntries(members.map((region) => [region, 'member'])) };
-  expect(makerOf({ cache: catalog, datastore, primary, silent })).toBe(maker);
-});
+])(
+  'with the primary in %s, %j unresponsive, and members in %j, %s creates the backup',
+  (primary, silent, members, maker) => {
+    const datastore = { replicationGroups: Object.fromEntries(members.map((region) => [region, 'member'])) };
+    expect(makerOf({ cache: catalog, datastore, primary, silent })).toBe(maker);
+  },
+);
 
 test.each([
   ['PRIMARY', true, [], true],
@@ -30,12 +33,12 @@ test.each([
   ['SECONDARY', false, [60, 60], true],
   ['SECONDARY', true, [60, 600], false],
   ['SECONDARY', false, [], false],
-])('a %s member (published: %s) with heartbeats %j s old has the present data: %s', (role, isPublished, ages, is) => {
+])('a %s member (published: %s) with heartbeats %j s old has current data: %s', (role, isPublished, ages, is) => {
   const shards = ages.map((age) => ({ heartbeat: { writtenAt: now.getTime() - age * 1000 } })) as never;
   expect(isCurrent({ role, isPublished, shards, now })).toBe(is);
 });
 
-test('a secondary that gets no data is not backed up, and people are paged', async () => {
+test('a secondary that is not receiving data is not backed up, and a page is sent', async () => {
   const pages: string[] = [];
   const ports = {
     clock: { now: () => now },
@@ -83,14 +86,14 @@ test.each([
   expect(isHostOf(catalog, host)).toBe(is);
 });
 
-test('the cluster of a test never has a configured id', () => {
+test('a test cluster never uses a configured id', () => {
   const replicationGroups = { [home]: 'restore-test-catalog', [away]: 'restore-test-catalog-2' };
   expect(testClusterOf({ ...config, backups: { catalog: { ...catalog, replicationGroups } } }, 'catalog')).toBe(
     'restore-test-catalog-3',
   );
 });
 
-test('a cache is backed up where the highest believed epoch leads its clients', () => {
+test('a cache is backed up in the Region that the highest trusted epoch points to', () => {
   const [home, confirmed] = ['eu-west-1', [{ ...aDoubt, verdict: 'confirmed' } as const]];
   const inDns = (counter: number) => ({ home, inDns: { counter, region: 'us-west-2' } });
   expect(regionOfClients([], { home })).toBe(home);

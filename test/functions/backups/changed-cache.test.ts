@@ -42,7 +42,7 @@ test.each([
   expect([sign(a, b), sign(b, a) + order]).toEqual([order, 0]);
 });
 
-test('a restore keeps an upgrade, with the default parameter group of that engine, and never goes below the backup', () => {
+test("a restore keeps an upgrade, uses that engine's default parameter group, and never uses an older engine than the backup", () => {
   expect(orderOf(valkey)).toMatchObject({
     engine: 'valkey',
     engineVersion: '8.2',
@@ -51,7 +51,7 @@ test('a restore keeps an upgrade, with the default parameter group of that engin
   expect(orderOf(engineOf('redis 6.2.6'))).toEqual(orderOf());
 });
 
-test('only an upgraded order falls back on the engine of the backup, and says so', () => {
+test("only an upgraded create request falls back to the backup's engine, and the fallback is reported", () => {
   const ofBackup = orderOf();
   expect(attemptsWithoutUpgrade({ order: ofBackup, ofBackup }, {})).toEqual([]);
   expect(attemptsWithoutUpgrade({ order: orderOf(valkey), ofBackup }, {})).toMatchObject([
@@ -68,11 +68,11 @@ const checkOf = (seenAt: string) => ({
 
 test.each([
   ['ElastiCache', { runs: engineOf('valkey 9.0') }, checkOf(ago(0)), [ofRedis], '9.0'],
-  ['a check after the newest backup', {}, checkOf(ago(0)), [ofRedis], '8.2.0'],
+  ['a check after the latest backup', {}, checkOf(ago(0)), [ofRedis], '8.2.0'],
   ['a check, without a backup', {}, checkOf(ago(0)), [{ ...ofRedis, manifest: undefined }], '8.2.0'],
-  ['the newest backup, after the last check', {}, checkOf(ago(9e9)), [ofRedis], '7.1.0'],
-  ['the newest backup', {}, undefined, [ofRedis, backupOf({ ...manifest, dataFrom: ago(0) })], '8.0.1'],
-])('the present engine is known from %s', (_, read, check, found, version) => {
+  ['the latest backup, after the last check', {}, checkOf(ago(9e9)), [ofRedis], '7.1.0'],
+  ['the latest backup', {}, undefined, [ofRedis, backupOf({ ...manifest, dataFrom: ago(0) })], '8.0.1'],
+])('the current engine is known from %s', (_, read, check, found, version) => {
   expect(lastKnown(read, { check, found }).runs?.engineVersion).toBe(version);
 });
 
@@ -93,7 +93,7 @@ test('the backup of a serverless cache that has moved to nodes is restored on su
 const unfit: Finding = { reason: 'RestoreWouldFail', subject: 'parameterGroup', detail: 'It is for redis7', todo: '' };
 const other: Finding = { ...unfit, subject: 'kmsKey' };
 
-test('a parameter group of the old engine is paged at once, but stops no restore before the next backup', () => {
+test('a parameter group for the old engine is paged immediately, but does not block a restore until the next backup', () => {
   const findings = [...afterUpgrade([unfit, other], { from: redis, to: valkey, withoutUpgrade: [other] })];
   expect(findings[0]?.detail).toMatch(
     /upgraded to Valkey 8.2. It is for redis7. A restore therefore falls back to Redis OSS 7.1/,
@@ -118,13 +118,13 @@ const notesOf = (more: Partial<RestoreFacts>): string => {
   return planRestore(known, () => orderOf(more.present?.runs)).notes.join();
 };
 
-test('the dry run names the upgrade', () => {
+test('the dry run mentions the upgrade', () => {
   expect(notesOf({ present: { runs: valkey } })).toMatch(/upgraded from Redis OSS 7.1 after the backup.*Valkey 8.2/);
 });
 
 test.each<[string, Partial<RestoreFacts>, boolean]>([
-  ['a deleted lone node', { isIdOfNode: true }, true],
-  ['a lone node', { isIdOfNode: true, cluster: { kind: 'node', status: 'available' }, isUsed: true }, true],
+  ['a deleted standalone node', { isIdOfNode: true }, true],
+  ['a standalone node', { isIdOfNode: true, cluster: { kind: 'node', status: 'available' }, isUsed: true }, true],
   ['the group in its place', { isIdOfNode: true, cluster: { status: 'available', backup: 'b' }, isUsed: true }, false],
   ['a replication group', {}, false],
 ])('a restore under the id of %s says whether the host changes', (_, facts, isSaid) => {

@@ -31,10 +31,10 @@ const leadingTo = (region: string) =>
   });
 
 test.each([
-  ['leads elsewhere', 'Delete it', leadingTo(home)],
-  ['leads to it', 'Clients may already be using it', leadingTo(away)],
+  ['points elsewhere', 'Delete it', leadingTo(home)],
+  ['points to it', 'Clients may already be using it', leadingTo(away)],
   ['cannot be read', 'Clients may already be using it', denied],
-])('if a restored cluster lacks keys and the parameter %s, people read: %s', async (_, words, parameter) => {
+])('if a restored cluster is missing keys and the parameter %s, the message is: %s', async (_, words, parameter) => {
   const parameters = { read: async () => parameter };
   await expect(check({ isTest: false, keys: 0 }, { parameters })).rejects.toThrow(words);
 });

@@ -56,12 +56,12 @@ test.each<[string, Partial<Readings>, Partial<Planned>?]>([
 });
 
 test.each<[string, Partial<Readings>, Partial<Planned>?]>([
-  ['all is as it should be', {}],
-  ['there is no login', { login: absent }, { access: { tls: false, auth: 'none' } }],
-  ['the secret names the default user', { login: answered({ username: 'default', password }) }],
+  ['everything is correct', {}],
+  ['there is no authentication', { login: absent }, { access: { tls: false, auth: 'none' } }],
+  ['the secret specifies the default user', { login: answered({ username: 'default', password }) }],
   ['the group has the user', { login: answered({ username: 'a', password }), ...group('active', 'a') }, withUsers],
   [
-    'the password of a user is no token',
+    "a user's password is not a valid AUTH token",
     { login: answered({ password: '_' }), ...group('active', 'default') },
     withUsers,
   ],
@@ -73,16 +73,16 @@ test.each<[string, Partial<Readings>, Partial<Planned>?]>([
   expect(found(...facts)).toEqual([]);
 });
 
-test.each(Object.keys(well))('a denied read of %s is only not checked', (subject) => {
+test.each(Object.keys(well))('a denied read of %s is reported only as not checked', (subject) => {
   expect(found({ [subject]: denied })).toEqual([expect.stringMatching(/^NotChecked: .*AccessDenied/)]);
 });
 
-test('a character on which the documents of AWS disagree only warns', () => {
+test('a character on which the AWS documentation is inconsistent causes only a warning', () => {
   const login = answered({ password: `${password}_` });
   expect(found({ login })).toEqual([expect.stringMatching(/^NotChecked: ElastiCache may reject/)]);
 });
 
-test('only a refused password makes a secret stale', () => {
+test('only a rejected password makes a secret stale', () => {
   const refusing = (code: string) => ({ ...counted(home), count: { ...denied, code } });
   const tried = [refusing('WRONGPASS'), refusing('LOADING'), counted(home, 5)];
   expect(tried.map((each) => stalePassword(each, away)[0]?.reason)).toEqual([

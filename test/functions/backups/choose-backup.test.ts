@@ -50,7 +50,7 @@ const tuesday = found('monday-2');
 const half = found('monday-3', { missing: ['monday-3-0001.rdb'] });
 const small = found('monday-4', { manifest: manifest('monday-4', { doubt: 'it has 1 keys' }) });
 
-test('the newest complete backup without a doubt is restored, or the one that people name', () => {
+test('the latest good backup is restored, unless the request specifies another', () => {
   const all = [monday, small, half, tuesday];
   expect(chooseBackup(all, undefined)).toBe(tuesday);
   expect(chooseBackup(all, 'monday-4')).toBe(small);
@@ -83,19 +83,19 @@ test('files that a slow export has written so far are not deleted', () => {
   expect([needlessAfter(5), needlessAfter(24)]).toEqual([[], [unfinished]]);
 });
 
-test('backups by hand push out none that is younger than keep × every', () => {
+test('manual backups do not displace any backup that is younger than keep × every', () => {
   const all = [monday, tuesday, found('monday-3'), found('monday-4')];
   expect([4.9, 5].map((hours) => needless(all, { keep: 2, hours }))).toEqual([[], [monday]]);
 });
 
-test('backups are ordered by the time of their data, whatever their names say', () => {
+test('backups are ordered by the time of their data, regardless of their names', () => {
   const misnamed = found('sunday-0');
   expect(chooseBackup([misnamed, monday], undefined)).toBe(monday);
   expect(whyNoNewer([misnamed, monday], monday)).toBeUndefined();
   expect(needless([misnamed, monday])).toEqual([misnamed]);
 });
 
-test('a backup with less than half the keys of the previous one is doubtful', () => {
+test('a backup with less than half the keys of the previous one is suspect', () => {
   expect(doubtAbout(49, manifest('monday'))).toBe('it has 49 keys, but monday had 100');
   expect([
     doubtAbout(50, manifest('monday')),
@@ -104,7 +104,7 @@ test('a backup with less than half the keys of the previous one is doubtful', ()
   ]).toEqual([undefined, undefined, undefined]);
 });
 
-test('a backup with less than a tenth of the bytes of the previous one is doubtful', () => {
+test('a backup with less than a tenth of the bytes of the previous one is suspect', () => {
   const sized = (bytes: number) => manifest('monday', { shards: [{ key: 'a', bytes, etag: '"1"' }] });
   expect(whyTooSmall(sized(9), sized(100))).toBe('it has 9 bytes, but monday had 100');
   expect([whyTooSmall(sized(10), sized(100)), whyTooSmall(sized(0), undefined)]).toEqual([undefined, undefined]);
@@ -128,7 +128,7 @@ test('clients can be moved to a cluster while ElastiCache makes a snapshot of it
   expect(planFor('creating').obstacles).toEqual(['catalog-usw2 is creating. Wait until it is available']);
 });
 
-test('what a cluster backs up after its clients have left is restored only by name, and replaces no other backup', () => {
+test('a backup taken after clients have left the cluster is restored only by name, and does not replace any other backup', () => {
   const of = (region: string, hoursAgo: number) => {
     const name = `${region}-${hoursAgo}`;
     const at = Date.parse(ago(hoursAgo * hourMs));
@@ -142,7 +142,7 @@ test('what a cluster backs up after its clients have left is restored only by na
     expect.stringContaining('clients have used us-west-2'),
   );
   expect(needlessBackups(found, { keep: 2, every: '1d', now: new Date(ago(0)) })).toEqual([]);
-  // Without a time of the move, or without a parameter, nothing is known of it.
+  // Without a cutover time or a parameter, the cutover cannot be detected.
   expect(doubtingLeftClusters(all, { primaryRegion: 'us-west-2' })).toEqual(all);
   expect(doubtingLeftClusters(all, undefined)).toEqual(all);
 });

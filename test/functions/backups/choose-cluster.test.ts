@@ -22,7 +22,7 @@ import {
   withSpare,
 } from './a-backup.ts';
 
-/** A parameter that leads to a cluster since some time. */
+/** Builds a parameter that has pointed to a cluster since a given time. */
 const to = ({ region, id }: Cluster, counter = 1, sinceMs = 0) => ({
   ...aDoubt.parameter,
   primaryRegion: region,
@@ -50,18 +50,18 @@ test.each<[string, string, Id, Id, Partial<Choice>]>([
   ['the first cluster has the clients', 'spare', named, free, {}],
   ['the spare has them', 'first', free, named, {}],
   ['both ids are taken', 'first', left, named, {}],
-  ['the other Region does not know the spare', 'first', named, { ...free, isUnknown: true }, {}],
+  ['the other Region does not recognise the spare', 'first', named, { ...free, isUnknown: true }, {}],
   ['the active cluster was deleted', 'spare', free, { ...free, isNamed: true }, {}],
   ['clients are elsewhere, and have left a cluster', 'spare', left, free, {}],
   ['a run has died while ElastiCache creates its cluster', 'spare', free, made('creating', 'a'), {}],
   ['a run has died after that', 'spare', free, waiting, {}],
-  ['an unused cluster is of another backup', 'first', free, older, {}],
-  ['another run works on that one', 'spare', free, older, { isBesideRun: true }],
+  ['an unused cluster comes from another backup', 'first', free, older, {}],
+  ['another run is working on that cluster', 'spare', free, older, { isBesideRun: true }],
   ['a cluster of this backup has failed', 'spare', made('create-failed', 'b'), free, {}],
   ['a cluster of this backup is being deleted', 'spare', made('deleting', 'b'), free, {}],
   ['no parameter says whether clients use the spare', 'spare', free, left, { isUnpublished: true }],
   ['there is no parameter and no cluster', 'first', free, free, { isUnpublished: true }],
-  ['the request names the active cluster', 'first', named, free, { request: { clusterId: 'first' } }],
+  ['the request specifies the active cluster', 'first', named, free, { request: { clusterId: 'first' } }],
   ['a move finds no cluster', 'first', free, free, existing],
   ['a move finds one', 'spare', free, left, existing],
   ['a move finds one that awaits clients', 'spare', named, older, existing],
@@ -84,7 +84,7 @@ test.each<[string, string, Id, Id, Partial<Choice>]>([
   expect(chosen.isAmbiguous ? 'ask' : chosen.id).toBe(expected);
 });
 
-test('the host of a parameter tells the spare from the first cluster', () => {
+test('the host in a parameter distinguishes the spare from the first cluster', () => {
   const all = [atHome, spare, abroad];
   expect(all.map((each) => clusterNamedBy(withSpare, to(each)))).toEqual(all);
   expect(all.map((each) => idOfSpare(withSpare, each))).toEqual([undefined, spare.id, undefined]);
@@ -100,7 +100,7 @@ test.each([
   expect(spareIn(withKnownSpares(withSpare, { reported, inUse }), home)).toBe(id);
 });
 
-test('a cache stays in its Region only while that answers', () => {
+test('a cache stays in its Region only while that Region responds', () => {
   expect(refugesOf(withSpare, { ...atHome, condition: 'dead' })).toEqual([spare]);
   expect(refugesOf(withSpare, { ...atHome, condition: 'unseen' })).toEqual([abroad]);
   expect(abroadOf(withSpare, abroad)).toEqual([atHome, spare]);
@@ -110,7 +110,7 @@ test.each([
   [spare.id, 'available', undefined],
   [atHome.id, undefined, 'available'],
   [spare.id, undefined, 'creating'],
-])('pages look at %s if the first cluster is %s and the spare is %s', (id, first, second) => {
+])('pages refer to %s if the first cluster is %s and the spare is %s', (id, first, second) => {
   const seen = (cluster: Cluster, status?: string) => ({
     ...cluster,
     found: answered(status ? { status } : undefined),
@@ -123,12 +123,12 @@ const judged = (cluster: Cluster, verdict: string) => [{ region: home, parameter
 
 test.each([
   ['the parameter points to the spare', spare.id, judged(spare, 'confirmed'), atHome, present],
-  ['the parameter is wrong, and the journal names the spare', spare.id, judged(atHome, 'refuted'), spare, present],
+  ['the parameter is wrong, and the journal points to the spare', spare.id, judged(atHome, 'refuted'), spare, present],
   ['only the journal is left', spare.id, [], spare, present],
-  ['people have deleted the spare and the parameters', atHome.id, [], spare, absent],
+  ['an operator has deleted the spare and the parameters', atHome.id, [], spare, absent],
   ['nothing is left, and the spare exists', 'a guess', [], undefined, present],
-  ['clients are abroad', atHome.id, judged(abroad, 'confirmed'), abroad, absent],
-])('if %s, the own cluster is %s', (_, expected, parameters, noted, member) => {
+  ['clients are in the recovery Region', atHome.id, judged(abroad, 'confirmed'), abroad, absent],
+])('if %s, the local cluster is %s', (_, expected, parameters, noted, member) => {
   const clusters = [
     { ...atHome, member: present },
     { ...spare, member },
@@ -153,12 +153,15 @@ test.each([
   [false, atHome, ago(2000)],
   [false, spare, ago(0)],
   [false, abroad, ago(0)],
-])('after a move to the spare, a snapshot is in doubt (%s) if it is of %j at %s', (isDoubted, source, takenAt) => {
-  const doubt = doubtIfLeft(source, { cache: withSpare, inUse: to(spare, 2, 1000), takenAt });
-  expect(doubt !== undefined).toBe(isDoubted);
-});
+])(
+  'after a move to the spare, a snapshot is suspect (%s) if it was taken from %j at %s',
+  (isDoubted, source, takenAt) => {
+    const doubt = doubtIfLeft(source, { cache: withSpare, inUse: to(spare, 2, 1000), takenAt });
+    expect(doubt !== undefined).toBe(isDoubted);
+  },
+);
 
-test('beside another cluster, a restore passes over the backups until its move, for every release', () => {
+test('alongside another cluster, a restore skips the backups taken before its cutover, in every release', () => {
   const { restored } = afterMove({ shards: [] }, { restore: aRestoration(), now, movedAt: ago(1000) });
   expect(restored?.openedAt).toBe(ago(1000));
 });

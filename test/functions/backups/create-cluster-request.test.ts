@@ -33,7 +33,7 @@ test.each(['r8g', 'm8g', 'c8gn'])('durability is kept on the family %s', (family
   expect(restored({ durability: 'sync' }, { nodeType: `cache.${family}.large` }).kept).toEqual({ durability: 'sync' });
 });
 
-test('nothing differs without a backup, or in a Region that restores nothing', () => {
+test('no difference is reported without a backup, or in a Region that has no restore configured', () => {
   expect(settingsFindings(undefined, { cache: catalog, region: away })).toEqual([]);
   expect(
     settingsFindings({ ...manifest, settings: optional }, { cache: { ...catalog, restore: {} }, region: home }),

@@ -25,23 +25,23 @@ const sessions = { expiring: 990, averageTtlMs: hourMs };
 
 test.each<[string, string, Partial<Manifest>, Partial<History>]>([
   ['follows a loss, although the cache has filled again', 'quiet', {}, { losses: lost(5, true) }],
-  ['is small after a loss that woke people', 'quiet', sized(5), { losses: lost(5) }],
-  ['is small after a flush, which woke nobody', 'waking', sized(5), { losses: lost(5, true) }],
+  ['is small after a loss that opened an incident', 'quiet', sized(5), { losses: lost(5) }],
+  ['is small after a flush, which did not open an incident', 'waking', sized(5), { losses: lost(5, true) }],
   ['was taken just before the check that saw a loss', 'quiet', {}, { losses: lost(0.99) }],
   ['was being exported at a loss', 'no', {}, { losses: lost(0.9) }],
   ['follows a loss that was settled', 'no', {}, { losses: lost(10) }],
   ['is the first one', 'no', {}, { losses: lost(5), found: [] }],
-  ['follows a flush on purpose', 'no', sized(5), { ...onPurpose, losses: lost(5, true) }],
+  ['follows an intentional flush', 'no', sized(5), { ...onPurpose, losses: lost(5, true) }],
   ['follows a restart of such a cache', 'quiet', {}, { ...onPurpose, losses: lost(5) }],
-  ['is small by expiry', 'no', sized(10), { found: [aBackup(9, sessions)] }],
+  ['is small because keys expired', 'no', sized(10), { found: [aBackup(9, sessions)] }],
   [
     'lost its sessions after the count',
     'waking',
     { ...sized(1000, 90), ...sessions },
     { found: [aBackup(9, sessions)] },
   ],
-  ['is of a smaller cluster that people chose', 'no', sized(50), { afterMove: true }],
-  ['is of an empty cluster that people chose', 'quiet', sized(5), { afterMove: true }],
+  ['comes from a smaller cluster that an operator chose', 'no', sized(50), { afterMove: true }],
+  ['comes from an empty cluster that an operator chose', 'quiet', sized(5), { afterMove: true }],
   [
     'is empty after a move, and nothing was counted before',
     'quiet',
@@ -50,7 +50,7 @@ test.each<[string, string, Partial<Manifest>, Partial<History>]>([
   ],
   ['is made without the journal', 'no', {}, { losses: undefined }],
   [
-    'follows a doubt, without the journal',
+    'follows a suspect backup, without the journal',
     'quiet',
     {},
     { losses: undefined, found: [aBackup(9), aBackup(5, { doubt: 'lost' })] },
@@ -62,7 +62,7 @@ test.each<[string, string, Partial<Manifest>, Partial<History>]>([
   expect(judged.doubt === undefined ? 'no' : incidentsOf(page).opens ? 'waking' : 'quiet').toBe(kind);
 });
 
-test('people may accept a loss before a check has seen it', () => {
+test('an operator can accept a loss before a check has detected it', () => {
   const after = (accepted: boolean) => openLoss(lost(0.99), { cache: {}, good: aBackup(1, { accepted }).manifest });
   expect([after(true), after(false)]).toEqual([undefined, ...lost(0.99)]);
 });
@@ -77,9 +77,9 @@ const restore = (backup: number, used: number, region = away): UsedRestore => ({
 
 test.each([
   ['a rollback', [restore(8, 4.5)], [7, 6, 5]],
-  ['a rollback in the same Region, whose new cluster was backed up at once', [restore(8, 4.5, home)], [7, 6]],
-  ['a second restore, of a backup that was in doubt', [restore(8, 4.5), restore(6, 3, home)], [7, 5]],
-])('the backups in doubt after %s', (_, restores, doubted) => {
+  ['a rollback in the same Region, whose new cluster was backed up immediately', [restore(8, 4.5, home)], [7, 6]],
+  ['a second restore, of a backup that was suspect', [restore(8, 4.5), restore(6, 3, home)], [7, 5]],
+])('the suspect backups after %s', (_, restores, doubted) => {
   const found = [...[9, 8, 7].map((hours) => aBackup(hours)), aBackup(6, { doubt: 'small' }), aBackup(5), aBackup(1)];
   const judged = doubtingPassedOver([...found, { ...aBackup(5.5), manifest: undefined }], restores);
   expect(judged.flatMap(({ name, manifest }) => (manifest?.doubt ? name : []))).toEqual(
@@ -87,7 +87,7 @@ test.each([
   );
 });
 
-test('a parameter puts no backup of a datastore in doubt', () => {
+test("a parameter never makes a datastore's backup suspect", () => {
   const found = [{ ...aBackup(1), isOfDatastore: true }];
   expect(doubtingLeftClusters(found, { primaryRegion: away, promotedAt: hoursAgo(5) })).toEqual(found);
 });
@@ -97,12 +97,12 @@ test.each([
   ['was restored, and then had clients', 'catalog-9', true, 5],
   ['was restored, and never had clients', 'catalog-9', false, 9],
   ['was restored from a backup that is deleted', manifest.backup, undefined, 3],
-  ['somebody else has restored', 'theirs', true, 5],
+  ['someone else has restored', 'theirs', true, 5],
 ])('the age of a cluster that %s', (_, origin, isUsed, hours) => {
   expect(dataTimeOf({ origin, isUsed, promotedAt: hoursAgo(5), found: [aBackup(9)] })).toBe(hoursAgo(hours));
 });
 
-test('in an outage, people must accept a cluster that is much older than a backup', () => {
+test('in an outage, a cluster that is much older than a backup must be accepted explicitly', () => {
   const risk = (hours: number, from = counted(away)) =>
     whyRisky({ from, to: counted(home, 10), backup: manifest, origin: undefined, dataFrom: hoursAgo(hours) });
   expect(risk(27)).toMatch(/since 2026-12-21 00:00:00 UTC.* up to 2026-12-22 00:00:00 UTC/);

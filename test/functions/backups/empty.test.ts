@@ -37,7 +37,7 @@ const planned = (more: Partial<RestoreFacts>, request: object = { empty: true })
 };
 const cluster = (status: string, backup = 'nothing') => ({ cluster: { status, backup } });
 
-test('an empty cluster gets the settings of the newest manifest, even a suspect one, and no file', () => {
+test('an empty cluster gets the settings of the latest manifest, even a suspect one, and no file', () => {
   const found = [backupOf('good', 2), suspect, backupOf('unfinished', 0, { manifest: undefined })];
   expect(planned({ found })).toMatchObject({ obstacles: [], order: { port: 7000, backup: 'nothing', files: [] } });
 });
@@ -64,14 +64,14 @@ test.each<[string, Partial<RestoreFacts>]>([
   expect(planned(facts, {}).obstacles.join()).toMatch(new RegExp(words));
 });
 
-test('only a restore that finds settings, and no good backup, names --empty', () => {
+test('a restore suggests --empty only if it finds settings but no good backup', () => {
   expect([[suspect], []].map((found) => /add --empty/.test(planned({ found }, {}).notes.join()))).toEqual([
     true,
     false,
   ]);
 });
 
-test('clients move to a cluster that was created empty only if people accept it', () => {
+test('clients move to a cluster that was created empty only if operators accept it', () => {
   const facts = { ...cluster('available'), isUsed: false, sides: { from: counted(home, 0), to: counted(away, 0) } };
   expect(planned(facts, { existing: true })).toMatchObject({ needsAccept: true });
   expect(planned(facts, { existing: true, accept: true })).toMatchObject({ obstacles: [], isFirstUseOfEmpty: true });
@@ -99,7 +99,7 @@ test.each([emptyRun(), emptyRun({ empty: undefined, existing: true, accept: true
   },
 );
 
-test('until an empty cache has a good backup, a request that names none starts empty again', () => {
+test('until an empty cache has a good backup, a request that does not specify one starts empty again', () => {
   const restores = UsedRestores.parse([afterMove({ shards: [] }, { restore: emptyRun(), now }).restored]);
   const found = doubtingPassedOver([backupOf('old', 60_000), backupOf('later', -60_000)], restores);
   const sinceOf = (request: object, backups = found.slice(0, 1)) =>
@@ -117,7 +117,7 @@ test('until an empty cache has a good backup, a request that names none starts e
   expect([notes[1], obstacles]).toEqual([expect.stringMatching(/^Clients were moved to an empty cache on/), []]);
 });
 
-test('the way back to the old keys is a risk', () => {
+test('returning to the old keys is reported as a risk', () => {
   const move = { from: counted(away, 5), to: counted(home, 300), backup: undefined, origin: undefined };
   expect(whyRisky({ ...move, leftFor: 'nothing' })).toMatch(/left catalog-use1 for an empty cache/);
 });
@@ -149,7 +149,7 @@ test.each<[string, RestoreState]>([
   ],
   ['a failure', { restore: emptyRun({ kind: 'serverless' }), error: refused }],
   [
-    'a failure beside a dead cache',
+    'a failure alongside a dead cache',
     { restore: emptyRun({ region: home, ...inUse('dead', { id: 'catalog-use1' }) }), error: refused },
   ],
 ])('each command that a page offers keeps the cache empty: %s', (_, state) => {
@@ -158,9 +158,9 @@ test.each<[string, RestoreState]>([
   expect(commands).toEqual([]);
 });
 
-test('the page of an empty cluster without clients offers a move that does not stop', () => {
+test('the page for an empty cluster without clients offers a cutover that will not be blocked', () => {
   const restore = emptyRun({ servedBy: home, ...inUse('served'), notes: [...planned({}).notes] });
-  const { requests } = pageOf({ restore, published: { held: 'it takes writes', degraded: [] } });
+  const { requests } = pageOf({ restore, published: { held: 'a test write to us-east-1 succeeded', degraded: [] } });
   const why = expect.stringMatching(/lose all their keys/);
   expect(requests).toMatchObject([{ why, input: { existing: true, accept: true } }]);
 });

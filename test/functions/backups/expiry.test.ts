@@ -5,22 +5,22 @@ import { boundAt, contentsOf } from '../../../functions/backups/contents.ts';
 import type { Contents } from '../../../functions/contract/backup-run.ts';
 import { dayMs, hourMs, minuteMs } from '../../../functions/shared/time.ts';
 
-/** So many keys with one time to live. Without one, they never expire. */
+/** A number of keys that share one TTL. Without a TTL, they never expire. */
 type Keys = readonly [count: number, ttlMs: number | undefined];
 
 const countOf = (mix: readonly Keys[]): number => mix.reduce((sum, [count]) => sum + count, 0);
 
-/** What a shard reports if its average is exact. */
+/** Returns a shard's report, assuming that its average TTL is exact. */
 const reportOf = (mix: readonly Keys[]): Contents => {
   const expiring = countOf(mix.filter(([, ttlMs]) => ttlMs !== undefined));
   const totalMs = mix.reduce((sum, [count, ttlMs = 0]) => sum + count * ttlMs, 0);
   return { keys: countOf(mix), expiring, averageTtlMs: expiring === 0 ? 0 : totalMs / expiring };
 };
 
-test('no mix of times to live leaves more keys than the bound, also if some shards give no average', () => {
+test('no mix of TTLs leaves more keys than the bound, even if some shards do not report an average', () => {
   const durations = fc.oneof(
     fc.integer({ min: minuteMs, max: 30 * dayMs }),
-    // The bound is tightest if keys expire at once, or just outlive the age.
+    // The bound is tightest if keys either expire immediately or only just outlive the backup's age.
     fc.constantFrom(minuteMs, hourMs, dayMs),
   );
   const keys = fc.tuple(fc.integer({ min: 1, max: 1000 }), fc.option(durations, { nil: undefined }));
@@ -47,10 +47,10 @@ const sessions = (averageTtlMs: number): Contents => ({ keys: 2000, expiring: 20
 test.each<[string, Contents, ageMs: number, atMost: number | undefined]>([
   ['sessions of 30 minutes after a day', sessions(30 * minuteMs), dayMs, 42],
   ['a backup that is younger than the average', sessions(hourMs), minuteMs, 2000],
-  ['a backup that seems to be of the future', sessions(hourMs), -minuteMs, 2000],
+  ['a backup that appears to be from the future', sessions(hourMs), -minuteMs, 2000],
   ['keys without a time to live stay', { ...sessions(30 * minuteMs), keys: 3000 }, dayMs, 1042],
   ['no key expires', { keys: 7, expiring: 0 }, dayMs, 7],
-  ['keys came between the two counts', { ...sessions(1), keys: 1990 }, dayMs, 0],
+  ['keys were added between the two counts', { ...sessions(1), keys: 1990 }, dayMs, 0],
   ['a replica reports an average of zero', sessions(0), dayMs, undefined],
   ['a serverless cache reports only its keys', { keys: 7 }, dayMs, undefined],
   ['the keys were not counted', {}, dayMs, undefined],
@@ -58,19 +58,25 @@ test.each<[string, Contents, ageMs: number, atMost: number | undefined]>([
   expect(boundAt(contents, ageMs)?.atMost).toBe(atMost);
 });
 
-test('a share is rounded up, and none is given if the bound excludes no key', () => {
+test('a percentage is rounded up, and is omitted if the bound includes every key', () => {
   const texts = [1, 999, 1000].map((atMost) => boundText({ keys: 1000, atMost }));
   expect(texts).toEqual(['at most 1 of 1000 keys (1 %)', 'at most 999 of 1000 keys (100 %)', 'at most 1000 keys']);
 });
 
 test.each<[string, Contents | undefined, every: string, isCopy: boolean, RegExp]>([
   ['short sessions', sessions(30 * minuteMs), '1d', false, /at most 42 of 2000 keys \(3 %\).*Global Datastore.*cold/],
-  ['those of a Global Datastore', sessions(30 * minuteMs), '1d', true, /^(?!.*Datastore).*at most 42 of 2000 keys/],
+  [
+    'short sessions in a Global Datastore',
+    sessions(30 * minuteMs),
+    '1d',
+    true,
+    /^(?!.*Datastore).*at most 42 of 2000 keys/,
+  ],
   ['sessions that outlive a shorter interval', sessions(7 * hourMs), '1d', false, /\(30 %\).*every to '6h'/],
   ['rare backups', sessions(2 * dayMs), '7d', false, /every: '7d'.*every to '1d'/],
   ['half may be left', sessions(12 * hourMs), '1d', false, /^$/],
   ['no average', sessions(0), '1d', false, /^$/],
   ['no backup', undefined, '1d', false, /^$/],
-])('people are warned only if most keys expire between backups: %s', (_, contents, every, isCopy, words) => {
+])('operators are warned only if most keys expire between backups: %s', (_, contents, every, isCopy, words) => {
   expect(expiryWarning(contents, { every, isCopy }).join(' ')).toMatch(words);
 });

@@ -19,7 +19,7 @@ test.each([`/${backup}-0001.rdb`, '-0001.rdb', '.rdb', '/part/one.rdb'])('a back
 });
 
 test.each(['catalog-proof.json', 'catalog-eu-202612220000.json', 'other-202612220000.json', `${backup}1.rdb`])(
-  '%s belongs to no backup of catalog',
+  '%s does not belong to any backup of catalog',
   (key) => expect([filesOf(backup, [{ key }]), backupOf('catalog', key)]).toEqual([[], undefined]),
 );
 
@@ -34,7 +34,7 @@ test.each([
   ['may number its files from zero', hidden, written(1, '-0000.rdb', '-0001.rdb'), 'over'],
   ['of known shards is started too', {}, [], 'due'],
   ['of known shards waits for each', {}, written(30, '-0001.rdb'), 'waits'],
-  ['of known shards ends at once', {}, written(0, '-0001.rdb', '-0002.rdb'), 'over'],
+  ['of known shards ends immediately', {}, written(0, '-0001.rdb', '-0002.rdb'), 'over'],
 ])('an export %s', (_, snapshot, listed, state) => {
   const { isOver, isDue } = judged(snapshot, listed);
   expect([isOver && 'over', isDue && 'due'].find(Boolean) ?? 'waits').toBe(state);
@@ -59,7 +59,7 @@ const described = (more: object) =>
     ...more,
   }).manifest;
 
-test('the manifest of a cache without nodes has the version 2, and every file that was exported', () => {
+test('the manifest of a serverless cache has version 2 and lists every exported file', () => {
   expect(described({})).toMatchObject({ version: 2, storedBytes: 7, shards: [{ bytes: 1 }, { bytes: 1 }] });
   expect(() => described({ files: [] })).toThrow(/without any \.rdb file/);
   expect(() => described({ files: written(0, '-0001.rdb', '-0003.rdb') })).toThrow(/with a gap/);

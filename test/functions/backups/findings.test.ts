@@ -35,7 +35,7 @@ test.each([
     'a',
     ['RestoreTestFailed'],
   ],
-])('what is found after %s', (_, tests, settings, reasons) => {
+])('the findings after %s', (_, tests, settings, reasons) => {
   expect(
     testFindings(tests, {
       deployment: unnamedDeployment,
@@ -57,7 +57,7 @@ test.each([
   expect(settingsHash(changed as BackedUpCache, away) === settingsHash(catalog, away)).toBe(counts);
 });
 
-test('a pass is reported with its age and its time', () => {
+test('a passed test is reported with its age and duration', () => {
   expect([
     describePass(passed(3).passed, now),
     describePass({ ...passed(0.5).passed, isDataProven: false }, now),
@@ -65,7 +65,7 @@ test('a pass is reported with its age and its time', () => {
   expect(durationOf(-500)).toBe('0 s');
 });
 
-test('no full stop follows a command, because people copy its line', () => {
+test('a command is not followed by a full stop, because operators copy the line', () => {
   expect(['It is so', 'It is so.', 'Run: aws s3 ls'].map(ended)).toEqual(['It is so.', 'It is so.', 'Run: aws s3 ls']);
 });
 
@@ -75,15 +75,20 @@ const paged = { ...fault, since: ago(2 * dayMs), pagedAt: ago(hourMs) };
 
 test.each([
   ['a new fault waits', [], [fault], []],
-  ['a fault that has lasted is paged', [{ ...fault, since: ago(10 * minuteMs) }], [fault], [1]],
+  ['a persistent fault is paged', [{ ...fault, since: ago(10 * minuteMs) }], [fault], [1]],
   ['a paged fault is not repeated', [paged], [{ ...fault, detail: 'other words' }], []],
   ['it is repeated after a day', [{ ...paged, pagedAt: ago(dayMs) }], [fault], [1]],
-  ['a failed read does not end it', [paged], [{ ...fault, reason: 'NotChecked' }], []],
-  ['nor one that depends on that read', [{ ...paged, subject: 'userGroup' }], [{ ...fault, reason: 'NotChecked' }], []],
-  ['its end is paged', [paged], [], [0]],
-  ['another fault is news', [paged, { ...other, since: ago(hourMs) }], [fault, other], [2]],
+  ['a failed read does not resolve it', [paged], [{ ...fault, reason: 'NotChecked' }], []],
   [
-    'what was not checked is never paged',
+    'a failed read does not resolve a fault that depends on it',
+    [{ ...paged, subject: 'userGroup' }],
+    [{ ...fault, reason: 'NotChecked' }],
+    [],
+  ],
+  ['its resolution is paged', [paged], [], [0]],
+  ['a different fault is paged', [paged, { ...other, since: ago(hourMs) }], [fault, other], [2]],
+  [
+    'an unchecked item is never paged',
     [{ ...fault, reason: 'NotChecked', since: ago(dayMs) }],
     [{ ...fault, reason: 'NotChecked' }],
     [],
@@ -95,7 +100,7 @@ test.each([
   expect([...due.map(({ findings }) => findings.length), ...over.map(() => 0)]).toEqual(pages);
 });
 
-test('a finding is stored with the time of its page, and until its end is paged', () => {
+test('a finding is stored with the time of its page until its resolution is paged', () => {
   const [absent, present] = [{}, { detail: 'd' }].map((parts) => [
     { reason: fault.reason, lastSeenAt: ago(0), pagedAt: ago(0), ...parts },
   ]);
@@ -106,7 +111,7 @@ test('a finding is stored with the time of its page, and until its end is paged'
   expect([stored([], absent), stored([])]).toEqual([[paged], []]);
 });
 
-test('in an outage, a dry run only warns of a password that was wrong before, and says nothing of one that was right', () => {
+test('in an outage, a dry run warns about a password that was wrong before, and does not mention one that was correct', () => {
   const about = { subject: 'password', detail: 'd', todo: 't' };
   const [untried, wrong] = [
     { ...about, reason: 'NotChecked' },
@@ -118,7 +123,7 @@ test('in an outage, a dry run only warns of a password that was wrong before, an
   expect(triedOrEarlier([], [wrong])).toEqual([]);
 });
 
-test('a password that cannot be tried now is not paged for the first time', () => {
+test('a password that cannot currently be tested does not trigger a first page', () => {
   const wrong = { reason: 'RestoreWouldFail', subject: 'password', detail: 'd', todo: 't' };
   const [known, other] = [
     { ...wrong, pagedAt: ago(0) },
@@ -128,18 +133,18 @@ test('a password that cannot be tried now is not paged for the first time', () =
   expect(pageable([wrong], [wrong])).toEqual([wrong]);
 });
 
-test('the test of the home Region must name it', () => {
+test('a test in the home Region must specify that Region', () => {
   const tested = { deployment: unnamedDeployment, name: 'catalog', cache: catalog, settings: 'a', now };
   expect(testFindings({}, { ...tested, region: home })[0]?.todo).toMatch(/--test --region us-east-1$/);
 });
 
-test('the refuge is the Region that clients do not use', () => {
+test('the restore target is in the Region that clients are not using', () => {
   expect([undefined, home, away].map((inUse) => refugeOf(catalog, inUse))).toEqual([away, away, home]);
-  // The configuration refuses a cache with one Region.
+  // The configuration rejects a cache with one Region.
   expect(refugeOf({ ...catalog, replicationGroups: { [home]: 'one' } })).toBe(home);
 });
 
-test('a cluster that is being restored is not in the way of a restore', () => {
+test('a cluster that is being restored does not block a restore', () => {
   const found = (status: string) =>
     refugeFindings({
       deployment: unnamedDeployment,

@@ -16,7 +16,7 @@ test.each([
   ['a single cache gets none', [due('a')], [], undefined],
   ['none opens before a page is due', [waiting('a'), waiting('b')], [], undefined],
   [
-    'a cache whose outage was noticed a pass later is listed at once',
+    'a cache whose outage was noticed a pass later is listed immediately',
     [due('a'), waiting('b', later)],
     [],
     { since: later, outages: { a: first, b: later } },
@@ -30,10 +30,10 @@ test.each([
 
 test.each([
   [false, 'is still down', first, []],
-  [true, 'is served', undefined, []],
+  [true, 'accepts writes', undefined, []],
   [true, 'was restored, and has failed again', later, []],
-  [false, 'is unreachable, and the journal has recorded that anew', later, ['b']],
-])('an incident is over: %s, if its last cache %s', (expected, _, downSince, unreachable) => {
+  [false, 'is unreachable, and the journal has recorded that again', later, ['b']],
+])('an incident is resolved: %s, if its last cache %s', (expected, _, downSince, unreachable) => {
   const recorded = new Map([['b', { since: first, downSince, told: [], revision: 1 }]]);
   expect(isOver(incident, { recorded, unreachable })).toBe(expected);
 });
@@ -41,14 +41,14 @@ test.each([
 const pair = { here: away, there: home, deployment: undefined };
 const withoutBackup = { incident, now, caches: [{ name: 'a', step: 'Restore', backup: answered(undefined) }] } as const;
 
-test('the end resolves the incident of its own deployment', () => {
+test('the final page resolves the incident of its own deployment', () => {
   const staging = { ...pair, deployment: 'staging' };
   const [ours, theirs] = [pair, staging].map((each) => incidentsOf(regionDownPage(each, withoutBackup)).opens?.key);
   expect(incidentsOf(regionOverPage(pair, incident)).resolves).toEqual([ours]);
   expect(theirs).not.toBe(ours);
 });
 
-test('a page offers no restore if no listed cache can be restored', () => {
+test('a page does not offer a restore if none of the listed caches can be restored', () => {
   const { subject, body } = messageOf(regionDownPage(pair, withoutBackup));
   expect(subject).toMatch(/^ALARM: a, outage at/);
   expect(body).not.toContain('gdf restore');
@@ -60,7 +60,7 @@ test('a Region without settings for a restore does not offer to take the caches 
   expect(messageOf(regionBackPage({ ...pair, here: home, there: away }, [move])).body).not.toContain('--fresh');
 });
 
-test('a row has the bound only if most of its backup has expired', () => {
+test('a row includes the bound only if most keys in its backup have expired', () => {
   const listed = (name: string, expiring: number) =>
     ({ name, step: 'Restore', backup: answered({ ...manifest, expiring, averageTtlMs: 1000 }) }) as const;
   expect(regionDownPage(pair, { incident, now, caches: [listed('a', 10), listed('b', 2)] }).facts.slice(1)).toEqual([

@@ -34,7 +34,7 @@ test.each([
   ['a flush', shard(900), shard(0), {}, true],
   ['a restart', shard(900), shard(0, restarted), {}, false],
   [
-    'a restart of a cache that is flushed on purpose',
+    'a restart of a cache that is flushed intentionally',
     shard(900),
     shard(0, restarted),
     { flushedOnPurpose: true },
@@ -42,14 +42,14 @@ test.each([
   ],
   ['a flush of sessions', shard(900, { expiring: 900, averageTtlMs: hourMs }), shard(0), {}, true],
   ['a loss where INFO is forbidden', shard(900, { offset: undefined }), shard(0, { offset: undefined }), {}, false],
-])('%s is paged and noted', (_, before, after, cache, isFlush) => {
+])('%s is paged and recorded', (_, before, after, cache, isFlush) => {
   expect(check(noted(before), [after], cache)).toMatchObject({
     lost: { shards: ['a'], isFlush },
     held: { losses: [{ since: ago(minuteMs), at: ago(0), isFlush }] },
   });
 });
 
-test('where INFO is forbidden, a loss names no cause, even if the application flushes', () => {
+test('if INFO is denied, a loss is reported without a cause, even if the application flushes the cache', () => {
   const [before, after] = [shard(900, { offset: undefined }), shard(0, { offset: undefined })];
   expect(check(noted(before), [after], { flushedOnPurpose: true }).lost).toEqual({
     shards: ['a'],
@@ -60,20 +60,20 @@ test('where INFO is forbidden, a loss names no cause, even if the application fl
 
 test.each([
   ['expiry', noted(shard(900, { expiring: 890, averageTtlMs: 30_000 })), [shard(10)], {}],
-  ['a flush on purpose', full, [shard(0)], { flushedOnPurpose: true }],
+  ['an intentional flush', full, [shard(0)], { flushedOnPurpose: true }],
   ['a smaller cluster that a restore has made', { ...full, restored }, [shard(10, restarted)], {}],
-])('%s is no loss', (_, before, read, cache) => {
+])('%s is not a loss', (_, before, read, cache) => {
   const { held, lost } = check(before, read, cache);
   expect([lost, held.losses]).toEqual([undefined, undefined]);
 });
 
-test('a check with an unread shard pages nothing, and keeps what the shards held', () => {
+test('a check with an unreadable shard does not page, and keeps the previous shard state', () => {
   const held = noted(shard(10), shard(900, { shard: 'b' }));
   expect(check(held, [shard(10), shard(undefined, { shard: 'b' })])).toEqual({ held });
   expect(contentsOf([shard(10), shard(undefined)])).toEqual({});
 });
 
-test('the note of an idle cache does not change', () => {
+test('the record of an idle cache does not change', () => {
   expect(check(full, [shard(900)]).held).toEqual(full);
 });
 
@@ -85,12 +85,12 @@ test.each([
   [false, 'all keys had a month left', sessions(1000, 30 * dayMs), sessions(100, 30 * dayMs)],
   [false, 'keys without a time to live are gone too', { ...sessions(1000, 1), expiring: 700 }, sessions(100, 1)],
   [false, 'the earlier keys were not counted', {}, sessions(100, 1)],
-  [false, 'the present keys were not counted', sessions(1000, 1), {}],
-])('that an hour of expiry explains fewer keys is %s if %s', (is, _, before, after) => {
+  [false, 'the current keys were not counted', sessions(1000, 1), {}],
+])('an hour of expiry explains the lower key count: %s, if %s', (is, _, before, after) => {
   expect(mayHaveExpired(before, after, hourMs)).toBe(is);
 });
 
-test('a restored cluster is unused until it serves clients, which settles the losses of its predecessor', () => {
+test("a restored cluster counts as unused until it serves clients, which clears its predecessor's losses", () => {
   const made = { ...withLoss(full, loss), restored };
   const { held } = check(made, [shard(10)]);
   expect([hasHadClients(made), hasHadClients(held), held.restored, held.losses]).toEqual([
@@ -101,7 +101,7 @@ test('a restored cluster is unused until it serves clients, which settles the lo
   ]);
 });
 
-test('a cluster that somebody recreates empty has lost its keys, unless clients had left', () => {
+test('a cluster that someone recreates empty has lost its keys, unless clients had left', () => {
   const lostAfter = (isInUse: boolean) =>
     check(whileReplaced({ ...full, restored }, { isInUse, isDeleting: true }), [shard(0, restarted)]).lost;
   expect([lostAfter(true)?.shards, lostAfter(false)]).toEqual([['a'], undefined]);
@@ -115,7 +115,7 @@ test.each([
   ['a later move to a restored cluster', restored, existing, { shards: [], restored: used }],
   ['a move to a leftover cluster', undefined, existing, { ...full, losses: [] }],
   ['an accepted move', undefined, { ...existing, accept: true }, { shards: [] }],
-])('%s settles earlier losses', (_, restored, request, after) => {
+])('%s clears earlier losses', (_, restored, request, after) => {
   expect(afterMove({ ...withLoss(full, loss), restored }, { restore: aRestoration(request), now })).toEqual(after);
 });
 
@@ -130,6 +130,6 @@ test('neither a test, nor a held run, nor a second publication moves clients', (
   expect(restoredBy(aRestoration({ test: true }))).toBeUndefined();
 });
 
-test('a loss is noted once', () => {
+test('a loss is recorded once', () => {
   expect(withLoss(withLoss(full, loss), loss).losses).toEqual([loss]);
 });

@@ -9,7 +9,7 @@ import { answered, aRestoration, denied, manifest, now } from './a-backup.ts';
 const [real, tested] = [aRestoration(), aRestoration({ test: true })];
 const made = { status: 'available', backup: manifest.backup };
 
-/** The result in words, also if it is an error. */
+/** Returns the result as text, even if it is an error. */
 const verdictOf = (judge: () => { isOver: boolean; detail: string } | undefined): string => {
   try {
     const { isOver, detail } = judge() ?? { detail: 'go on' };
@@ -36,7 +36,7 @@ test.each<[string, Restoration, ClusterView | undefined, ClusterView?]>([
   ],
   ['^failed: .* from another, not from', real, { ...made, backup: 'another' }],
   ['^failed: .* from no backup', real, { status: 'available' }],
-])('a cluster is judged: %s', (words, run, found, ...[other]) => {
+])('a cluster is evaluated: %s', (words, run, found, ...[other]) => {
   expect(verdictOf(() => judgeCluster(run, { found, real: other }))).toMatch(new RegExp(words));
 });
 
@@ -56,11 +56,11 @@ test.each([
   ['^not over: .* does not accept writes: NOPERM', tested, shard({ keys: 10, wrote: false, refusal: 'NOPERM' })],
   ['^over: .* data not proven', expiring, shard({ keys: 0, wrote: true })],
   ['^over: .* data not proven', expiring, shard({ keys: 1, wrote: true, heartbeat: { writtenAt: 0, count: 1 } })],
-])('its shards are judged: %s', (words, run, shards) => {
+])('its shards are evaluated: %s', (words, run, shards) => {
   expect(verdictOf(() => judgeShards(run, { shards, now }))).toMatch(new RegExp(words));
 });
 
-test.each([true, false])('people are told to delete a cluster that lacks keys only if it is unused: %s', (isUnused) => {
+test.each([true, false])('deleting a cluster with missing keys is recommended only if it is unused: %s', (isUnused) => {
   const verdict = verdictOf(() => judgeShards(real, { shards: shard({ keys: 4 }), isUnused, now }));
   expect(/delete/i.test(verdict)).toBe(isUnused);
 });

@@ -50,13 +50,13 @@ test.each([
     /delete-serverless-cache .* --serverless-cache-name \S+ --final-snapshot-name /,
     /is not found.*describe/,
   ],
-] as const)('people delete a cache of the kind %s with its own commands', (kind, deletion, waiting) => {
+] as const)('a cache of kind %s has its own deletion commands', (kind, deletion, waiting) => {
   const { how, command } = awaitDeletion({ ...atHome, kind });
   expect(awsText(deletionWithSnapshot({ ...atHome, kind }, now))).toMatch(deletion);
   expect(`${how} ${awsText(command)}`).toMatch(waiting);
 });
 
-test('a serverless cache is ordered with its limits and subnets, and without nodes', () => {
+test('a serverless cache is requested with its limits and subnets, and without nodes', () => {
   const order = orderOf({ ...ofServerless, settings: { ...ofServerless.settings, durability: 'sync' } });
   expect(order).toMatchObject({ subnets: ['subnet-1', 'subnet-2'], kept: { limits: { maxGb: 10 } } });
   expect([order.nodeType, order.parameterGroup, order.kept?.durability]).toEqual([undefined, undefined, undefined]);
@@ -66,7 +66,7 @@ test.each([
   [{}, 'no usage limits'],
   [{ minGb: 1, maxEcpu: 5000 }, 'at least 1 GB, and up to 5000 ECPUs per second'],
   [{ minGb: 1, maxGb: 10 }, '1 to 10 GB'],
-])('the limits %j read %s', (limits, text) => expect(limitsText(limits)).toBe(text));
+])('the limits %j are formatted as %s', (limits, text) => expect(limitsText(limits)).toBe(text));
 
 test.each([
   ['for 2 cache.r7g.large nodes.', manifest, a.catalog],
@@ -103,7 +103,8 @@ test('a test records the files, and each state once', () => {
   expect(exportNote(ofServerless)).toContain('as 1 file:');
 });
 
-test('the note on a closed port names the port', () => expect(closedPortNote(6380)).toMatch(/^Port 6380 /));
+test('the note about a closed port includes the port number', () =>
+  expect(closedPortNote(6380)).toMatch(/^Port 6380 /));
 
 test.each([
   [501, 1, {}, true],
@@ -118,7 +119,7 @@ test.each([
   expect(measured?.isDataProven).toBe(isDataProven);
 });
 
-test('a restore whose keys may all have expired does not fail, and its page says first what is missing', () => {
+test('a restore whose keys may all have expired does not fail, and its page starts with the missing keys', () => {
   const restore = aRestoration({ kind: 'serverless', manifest: ofServerless, notes: ['Other.'] });
   const cluster = judgeShards(restore, { shards: answered([reading(0)]), needsProof: true, now });
   expect(cluster.isOver).toBe(true);
@@ -140,9 +141,9 @@ test('a restored cache that is empty fails if its backup has the heartbeat', () 
 
 test.each([
   ['only the heartbeat is left', true, reading(0, { heartbeat: { writtenAt: 1, count: 1 } })],
-  ['it has other keys than the heartbeat', true, reading(3)],
+  ['it has keys other than the heartbeat', true, reading(3)],
   ['its backup has no heartbeat', undefined, reading(0)],
-])('a restored cache is accepted, and said to lack keys, if %s', (_, hasHeartbeat, shard) =>
+])('a restored cache is accepted but reported as missing keys if %s', (_, hasHeartbeat, shard) =>
   expect(judging(hasHeartbeat, shard)()).toMatchObject({ isOver: true, lacks: expect.any(String) }),
 );
 
@@ -166,7 +167,7 @@ test.each([
   [{ error: { Error: 'ClusterRefused', Cause: 'no' } }, false],
   [{}, false],
   [{}, true],
-])('each test asks for its record: %j', (ending, isDataProven) => {
+])('each test asks the operator to share its output: %j', (ending, isDataProven) => {
   const measured = { rtoSeconds: 1, rpoSeconds: 1, isDataProven };
   const cluster = { isOver: true, detail: 'd', measured, seen: ['Seen.'] };
   const report = restoreReport(
@@ -215,7 +216,7 @@ test('the checks advise a test instead of deleting an unproven cache', () => {
   expect(refuge(original, {})).toContain('delete-serverless-cache');
 });
 
-test('a cluster without clients is named if it keeps a test from running, although the spare is free', () => {
+test('a cluster without clients is reported if it blocks a test, even though the spare is free', () => {
   const clusters = [
     { id: a.abroad.id, cluster: { ...original, backup: 'older' } },
     { id: 'free', cluster: undefined },
@@ -227,12 +228,12 @@ test('a cluster without clients is named if it keeps a test from running, althou
   expect(howToAllowTest({ ...place, inUse: a.abroad })).toBeUndefined();
 });
 
-test('the long id of a lone node is found once the node is gone', () => {
+test('the long id of a standalone node is found once the node is gone', () => {
   expect(refuge(undefined, { clusters: [{ id: 'n'.repeat(41) }] })).toMatch(/Choose a shorter ID/);
   expect(refuge(undefined, { clusters: [{ id: 'n'.repeat(40) }] })).toBeUndefined();
 });
 
-test('the page of an outage offers a dry run instead of deleting a serverless cache that no restore made', () => {
+test('the page for an outage offers a dry run instead of deleting a serverless cache that no restore made', () => {
   const seen = { name: 'catalog', cache: serverless, here: home, published: home, refuge: home, id: atHome.id, now };
   const beside = { ...seen, inUse: a.spare, held: a.counted(home, 500), availability: {} };
   const adviceOn = (unused: object) => JSON.stringify(guidanceFor('CompareClusters', { ...beside, unused } as never));
@@ -244,7 +245,7 @@ test.each([
   [serverless, /raise its data storage limit/, /node/],
   [a.withSpare, /add --node-type to: .*--fresh/, /limit/],
   [a.catalog, /use larger nodes/, /--fresh/],
-])('a full cache gets the advice that fits it: %#', (cache, fitting, other) => {
+])('a full cache gets advice that matches its kind: %#', (cache, fitting, other) => {
   const seen = {
     name: 'catalog',
     cache,
@@ -304,14 +305,14 @@ test.each([
   expect(checkPrerequisites({ login: answered(undefined) } as never, planned)).toMatchObject(findings);
 });
 
-test('keys are counted although it is not known which of them expire', () => {
+test('keys are counted even if it is unknown which of them expire', () => {
   expect(contentsOf([{ keys: 3 }, { keys: 4, expiring: 1 }])).toEqual({ keys: 7 });
 });
 
 test.each([
   [100, 100, false],
   [100, 9, true],
-])('if expiry is not known, %i of 1000 keys in %i of 100 bytes raise a doubt: %s', (keys, bytes, isDoubted) => {
+])('if expiry is unknown, %i of 1000 keys in %i of 100 bytes make a backup suspect: %s', (keys, bytes, isDoubted) => {
   const sized = (size: number) => ({ shards: [{ key: 'f', etag: '1', bytes: size }] });
   const made = { ...ofServerless, ...sized(bytes), keys };
   const history = {
@@ -335,12 +336,12 @@ test('a serverless cache that loses its keys is paged quietly, without a cause',
   expect(JSON.stringify(emptiedPage(facts as never))).toMatch(/The cause is unknown/);
 });
 
-test('a serverless cache has lost nothing by a few keys, or by a flush on purpose', () => {
+test('losing a few keys, or an intentional flush, is not a loss for a serverless cache', () => {
   expect(lostBetween({ keys: 50 }, { keys: 20 })).toBeUndefined();
   expect(lostBetween({ keys: 900 }, {}, { ...serverless, flushedOnPurpose: true })).toBeUndefined();
 });
 
-test('a serverless cache that was created anew has come back empty, even if it is flushed on purpose', () => {
+test('a recreated serverless cache counts as emptied, even if it is flushed intentionally', () => {
   const cache = { ...serverless, flushedOnPurpose: true };
   const { held } = afterCheck({ shards: [] }, { read: [reading(900)], cache, now, createdAt: a.ago(1e9) });
   expect(afterCheck(held, { read: [reading(3)], cache, now, createdAt: a.ago(0) }).lost).toMatchObject({
@@ -358,7 +359,7 @@ test.each([
 });
 
 test.each(['ClusterRefused', 'RestoreFailed'])(
-  'after %s, a serverless cache is offered nodes, and no node type',
+  'after %s, a serverless cache is offered a node-based restore, but not a node type',
   (name) => {
     const error = { Error: name, Cause: 'no' };
     const report = restoreReport({ restore: aRestoration({ kind: 'serverless' }), error }, a.ago(0));
@@ -371,7 +372,7 @@ test.each([
   [{ status: 'create-failed', backup: 'b' }, 1],
   [{ status: 'deleting', backup: 'b' }, 0],
   [{ status: 'create-failed' }, 0],
-])('the page of an outage has the deletion of a cluster %j: %i', (unused, count) => {
+])('the outage page includes the deletion of a cluster %j: %i', (unused, count) => {
   const seen = {
     name: 'catalog',
     cache: serverless,
@@ -389,34 +390,44 @@ test.each([
   [home, 'deleting', false],
   [home, 'creating', true],
   [away, 'create-failed', true],
-])('a stopped restore at home, while the refuge in %s is %s, is continued: %s', (region, status, isWorth) => {
-  const stopped = { ...a.aRun, region: home, asked: {} };
-  expect(isWorthResuming(stopped, { published: home, refuge: { region, status } })).toBe(isWorth);
-});
+])(
+  'a stopped restore in the home Region, while the restore target in %s is %s, is resumed: %s',
+  (region, status, isWorth) => {
+    const stopped = { ...a.aRun, region: home, asked: {} };
+    expect(isWorthResuming(stopped, { published: home, refuge: { region, status } })).toBe(isWorth);
+  },
+);
 
 test.each([
   [home, { region: home, status: 'available' }, true],
   [home, { region: home, status: undefined }, false],
   [home, { region: away, status: 'available' }, false],
   [away, { region: home, status: undefined }, true],
-])('a stopped move to %s, with the refuge %j, is continued: %s', (region, refuge, isWorth) => {
+])('a stopped cutover to %s, with the restore target %j, is resumed: %s', (region, refuge, isWorth) => {
   const stopped = { ...a.aRun, region, asked: { existing: true } };
   expect(isWorthResuming(stopped, { published: home, refuge })).toBe(isWorth);
 });
 
-test.each([false, true])('a failed restore offers the other Region unless that is silent: %s', (isAlone) => {
-  const error = { Error: 'RestoreFailed', Cause: 'no' };
-  const inUse = { ...atHome, condition: 'dead', detail: 'd' } as const;
-  const restore = aRestoration({ region: home, replicationGroupId: a.spare.id, inUse, isAlone });
-  const config = { datastores: {}, backups: { catalog: a.withSpare } } as never;
-  const { requests = [] } = restorePage(restoreReport({ restore, error }, a.ago(0)), { execution: 'e', error, config });
-  expect(requests.some(({ region }) => region === away)).toBe(!isAlone);
-});
+test.each([false, true])(
+  'a failed restore offers the other Region unless that Region is not responding: %s',
+  (isAlone) => {
+    const error = { Error: 'RestoreFailed', Cause: 'no' };
+    const inUse = { ...atHome, condition: 'dead', detail: 'd' } as const;
+    const restore = aRestoration({ region: home, replicationGroupId: a.spare.id, inUse, isAlone });
+    const config = { datastores: {}, backups: { catalog: a.withSpare } } as never;
+    const { requests = [] } = restorePage(restoreReport({ restore, error }, a.ago(0)), {
+      execution: 'e',
+      error,
+      config,
+    });
+    expect(requests.some(({ region }) => region === away)).toBe(!isAlone);
+  },
+);
 
 test.each([
   ['the spare', a.spare.id, [{ cache: 'catalog', existing: true, clusterId: atHome.id, dryRun: true }]],
   ['the id of the old cache', atHome.id, []],
-])('a restore as %s that lacks keys leads people to check it, and to delete nothing', (_, id, inputs) => {
+])('a restore as %s with missing keys advises checking the data and not deleting anything', (_, id, inputs) => {
   const inUse = { ...atHome, condition: 'dead', detail: 'd' } as const;
   const restore = aRestoration({ kind: 'serverless', region: home, replicationGroupId: id, inUse });
   const cluster = { isOver: true, detail: '', lacks: 'It lacks keys.' };
@@ -427,9 +438,9 @@ test.each([
   expect([requests.map(({ input }) => input), commands, details]).toEqual([inputs, [], undefined]);
 });
 
-test('a move within the other Region warns of the path that an application at home needs', () => {
+test('a cutover within the other Region warns that applications in the home Region need a network path', () => {
   const inUse = { region: away, id: 'catalog-usw2-b', condition: 'served', detail: 'd' } as const;
-  const published = { held: 'it takes writes', degraded: [] };
+  const published = { held: 'a test write succeeded', degraded: [] };
   const report = restoreReport({ restore: aRestoration({ inUse }), published }, a.ago(0));
   const config = { datastores: {}, backups: { catalog: a.withSpare } } as never;
   const [first = ''] = composed(

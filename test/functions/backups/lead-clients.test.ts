@@ -17,7 +17,9 @@ const answer = <T>(value: T): CallResult<T> => ({ outcome: 'answered', value });
 const throttled = { outcome: 'refused', detail: 'ThrottlingException: Rate exceeded' } as const;
 const dark = { outcome: 'dark', detail: 'TimeoutError' } as const;
 
-/** Both Regions point to the cluster of `led`. Both clusters exist, and those of `broken` take no writes. */
+/**
+ * Both Regions point to the cluster in `led`. Both clusters exist, and the clusters in `broken` do not accept writes.
+ */
 const worldOf = (led: string, broken: readonly string[] = []) => {
   const endpoint = { primaryRegion: led, primary: `${led}.example.com`, port: 6379, tls: false };
   const value = JSON.stringify({ datastore: 'catalog', epoch: { counter: 2, region: led }, ...endpoint });
@@ -68,7 +70,7 @@ const publish = (
     state: { restore: { cache: 'catalog', ...restore } },
   } as never);
 
-test('a Region that cannot read the parameter does not move clients home', async () => {
+test('a Region that cannot read the parameter does not fail clients back', async () => {
   const { ports, written } = worldOf(away);
   const { read } = ports.parameters;
   const answers = [throttled, throttled];
@@ -79,7 +81,7 @@ test('a Region that cannot read the parameter does not move clients home', async
   expect(written).toEqual([]);
 });
 
-test('a restore moves clients away only if neither ElastiCache nor Parameter Store answers in their Region', async () => {
+test('a restore moves clients away only if neither ElastiCache nor Parameter Store responds in their Region', async () => {
   const world = worldOf(home, [home]);
   const { functions, parameters, topology } = world.ports;
   const { touch } = functions;
@@ -95,7 +97,7 @@ test('a restore moves clients away only if neither ElastiCache nor Parameter Sto
   expect(await publish(world)).toMatchObject({ record: { primaryRegion: away } });
 });
 
-test('a restore moves clients if their own Region finds the cache dead, unless it accepted writes when the run began', async () => {
+test('a restore moves clients if their Region reports the cache as dead, unless it accepted writes when the run began', async () => {
   expect(await publish(worldOf(home, [home]))).toMatchObject({ record: { primaryRegion: away } });
   expect(await publish(worldOf(home, [home]), { servedBy: home })).toMatchObject({
     held: expect.stringContaining('accepted writes when the run began'),
@@ -103,7 +105,7 @@ test('a restore moves clients if their own Region finds the cache dead, unless i
   });
 });
 
-test('a Region that is cut off makes no backup if DNS shows that its clients have left', async () => {
+test('an isolated Region does not create a backup if DNS shows that its clients have left', async () => {
   const { ports } = worldOf(home);
   const { read } = ports.parameters;
   ports.parameters.read = async (region) => (region === away ? dark : read(region));
@@ -115,7 +117,7 @@ test('a Region that is cut off makes no backup if DNS shows that its clients hav
   expect([await sourceWith(`2 ${home}`), await sourceWith(`3 ${away}`)]).toEqual([expect.anything(), undefined]);
 });
 
-test('a Region that has lost its parameter makes no backup of a cluster that clients may have left', async () => {
+test('a Region that has lost its parameter does not back up a cluster that clients may have left', async () => {
   const { ports } = worldOf(away);
   const noted = Object(await ports.parameters.read(home)).value.value;
   ports.parameters.read = async (region) => (region === away ? dark : answer(undefined));
@@ -152,7 +154,7 @@ test('a Region that never copied the parameter restores under an epoch above the
   expect(published).toMatchObject({ record: { epoch: { counter: 4, region: away } }, degraded: [] });
 });
 
-test('a restored copy of a Global Datastore gets no clients, and the datastore is backed up as before', async () => {
+test('a restored copy of a Global Datastore never receives clients, and the datastore is backed up as before', async () => {
   const world = worldOf(away);
   const replicationGroups = { [home]: 'sessions-use1', [away]: 'sessions-copy' };
   const backups = { catalog: { ...cache, replicationGroups } };
@@ -175,7 +177,7 @@ test.each([
   ['WarmUpFailed', 'any words', [{ existing: true }]],
   ['ClusterRefused', 'InsufficientCacheClusterCapacityFault: any words', [{ nodeType: 'cache.r7g.xlarge' }]],
   ['RestoreFailed', 'this quotes InsufficientCacheClusterCapacityFault', [{}]],
-])('the code of %s, not the reason, decides what the page of a restore offers', (name, Cause, offers) => {
+])('the page for a restore chooses its offer by the code of %s, not by the reason', (name, Cause, offers) => {
   const error = { Error: name, Cause };
   const restore = { cache: 'catalog', region: away, obstacles: [], notes: [], order: { nodeType: 'cache.r7g.large' } };
   const report = { ...restoreReport({ restore, error } as never, ''), reason: 'any words' };
@@ -183,16 +185,16 @@ test.each([
   expect(requests?.map(({ input }) => input)).toEqual(offers.map((offer) => ({ cache: 'catalog', ...offer })));
 });
 
-test('clients stay with the cluster that serves them if the one they shall use takes no writes', async () => {
+test('clients stay on their working cluster if the target cluster does not accept writes', async () => {
   const { ports, written } = worldOf(home, [away]);
   const lead = publish({ ports, written }, { existing: true, servedBy: home });
   await expect(lead).rejects.toThrow('us-east-1 is serving clients, and a write to us-west-2 failed');
   expect(written).toEqual([]);
 });
 
-test('a backup that begins while its cluster is scaled out notes the replicas of one shard', async () => {
+test('a backup that starts during a scale-out records the replica count of a single shard', async () => {
   const { ports } = worldOf(home);
-  // Eight shards of two nodes, of which six own no slots yet and are not listed.
+  // Eight shards of two nodes each. Six of them do not own any slots yet and are not listed.
   const scaled = { shards: [{ nodes: 2 }, { nodes: 2 }], nodes: Array.from({ length: 16 }, () => 'node') };
   const { readMember } = ports.topology;
   ports.topology.readMember = async (region) => answer({ ...Object(await readMember(region)).value, ...scaled });
@@ -241,7 +243,7 @@ test('a record that was overwritten with an older one is published again, becaus
   expect(written.map((text) => JSON.parse(text).epoch)).toEqual([{ counter: 2, region: away }]);
 });
 
-test("with a dashboard, a check logs the Region of the cache's cluster in use", async () => {
+test('with a dashboard, a check logs the Region of the active cluster', async () => {
   const { ports } = worldOf(away);
   const nothing = async () => undefined;
   const notes = { readIncident: async () => ({}), readReconcile: nothing, readNote: nothing, keep: nothing };

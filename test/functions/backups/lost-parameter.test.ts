@@ -29,14 +29,14 @@ test.each([
 
 test.each([
   ['is unchanged', false, away, cluster()],
-  ['is in a silent Region', false, away, undefined],
+  ['is in an unresponsive Region', false, away, undefined],
   ['cannot be read', false, away, denied],
   ['has new endpoints here', false, home, cluster('other')],
   ['is being created again here', true, home, cluster('other', 'creating')],
   ['has new endpoints elsewhere', true, away, cluster('other')],
   ['was deleted', true, away, absent],
   ['is no longer configured', true, 'eu-west-1', undefined],
-])('a note whose cluster %s is obsolete: %s', (_, expected, region, member) => {
+])('a record whose cluster %s is obsolete: %s', (_, expected, region, member) => {
   expect(isObsolete(naming(region), { here: home, cache: catalog, member } as never)).toBe(expected);
 });
 
@@ -45,8 +45,8 @@ const doubtWith = (traces: object) =>
 const moved = { recordEpoch: naming(away).epoch, address: answered('host:6379') };
 
 test.each([
-  ['in a first deployment beside a silent Region', {}],
-  ['after clients came home', { ...moved, noted: answered(naming(home, 6)) }],
+  ['in a first deployment alongside an unresponsive Region', {}],
+  ['after clients failed back', { ...moved, noted: answered(naming(home, 6)) }],
   ['if the other cluster is gone', { ...moved, noted: denied, member: absent }],
 ])('a Region without parameters publishes itself %s', (_, traces) => {
   expect(doubtWith(traces)).toBeUndefined();
@@ -74,13 +74,13 @@ test.each([
   ['its own cluster', [naming(away, 4), naming(home)], naming(home)],
   ['its own cluster, before an earlier edit', [edited, naming(home)], naming(home)],
   ['the other Region, whose own parameter decides', [naming(away, 6), naming(home)], undefined],
-  ['nothing that is known', [], undefined],
-])('the value that an edit has replaced named %s', (_, values, expected) => {
+  ['an unknown cluster', [], undefined],
+])('the value that an edit replaced pointed to %s', (_, values, expected) => {
   const clusters = [{ region: home, id: catalog.replicationGroups[home], member: cluster() }];
   expect(replacedByEdit({ here: home, cache: catalog, values, clusters } as never)?.parameter).toEqual(expected);
 });
 
-test('a move to a Region that does not answer is offered only for later', () => {
+test('a move to a Region that does not respond is offered only for later', () => {
   const published = new Map([[away, { outcome: 'dark', detail: 'no answer' } as const]]);
   const { requests = [] } = cacheUnpublishedPage({ here: home, name: 'catalog', cache: catalog, published }, 'why');
   expect(Object.fromEntries(requests.map(({ region, condition }) => [region, condition]))).toEqual({

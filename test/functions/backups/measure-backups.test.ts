@@ -11,7 +11,7 @@ const id = 'restore-test-catalog';
 const ours = { backup: manifest.backup, testedBy: 'one' };
 const refuse = () => Promise.reject(new Error('AccessDenied'));
 
-/** A Region in which all is well, unless a test changes it. */
+/** Builds a Region that is healthy unless a test changes it. */
 const aRegion = (clusters: Readonly<Record<string, ClusterView>> = {}, region = away) => {
   const seen = { at: now.getTime(), removed: [] as string[], pages: [] as string[], ages: [] as unknown[] };
   const notes = new Map<string, string>();
@@ -45,13 +45,13 @@ const aRegion = (clusters: Readonly<Record<string, ClusterView>> = {}, region = 
   return { ports, seen, turn, turnsFor };
 };
 
-test('a cache without a backup counts as a year old, which is above each limit', async () => {
+test('a cache without a backup counts as a year old, which exceeds every limit', async () => {
   const { ports, seen, turn } = aRegion();
   ports.objects.list = async () => [];
   expect([await turn(), seen.ages]).toEqual([{ catalog: 8760 }, [8760]]);
 });
 
-test('while all is well, one turn of each hour measures, and nobody is paged', async () => {
+test('while everything is healthy, backups are measured once an hour and no page is sent', async () => {
   const { seen, turnsFor } = aRegion();
   await turnsFor(3 * hourMs);
   expect([seen.ages.length, seen.pages]).toEqual([4, []]);
@@ -65,7 +65,7 @@ test.each([
   ['that is busy', { ...ours, status: 'creating' }, 'ended', []],
   ['of a running test', { ...ours, status: 'available' }, 'running', []],
   ['that no test made', { backup: manifest.backup, status: 'available' }, 'ended', []],
-  ['of the test of another cache', { ...ours, backup: 'carts-202612220000', status: 'available' }, 'ended', []],
+  ["of another cache's test", { ...ours, backup: 'carts-202612220000', status: 'available' }, 'ended', []],
 ])('whether a cluster %s is deleted', async (_, cluster, state, removed) => {
   const { ports, seen, turn } = aRegion({ [id]: cluster });
   ports.executions.status = async () => ({ state });
@@ -105,7 +105,7 @@ test('without a journal, a test cluster is still deleted and the age is still pu
   expect([seen.removed, seen.ages]).toEqual([[id], [3]]);
 });
 
-test('home tells people the lines to add while clients are away, and says when they are back', async () => {
+test('the home Region reports the settings to add while clients are away, and reports when they have returned', async () => {
   const { ports, seen, turnsFor } = aRegion({ 'catalog-use1': { status: 'available' } }, home);
   const pointTo = (region: string) => async () => {
     const parameter = { ...aDoubt.parameter, primary: 'a.host', primaryRegion: region, epoch: { counter: 2, region } };

@@ -24,17 +24,17 @@ const inEast = (mine: typeof own | undefined, { move, isCut = true }: { move?: o
 
 test.each([
   [1, 'the first publication', undefined, {}],
-  [4, 'a value that is right', own, {}],
+  [4, 'a value that is correct', own, {}],
   [5, 'new endpoints, which must stay below an unseen restore', renamed, {}],
   [dated, 'a restore', recordOf(west, 4), { move: restore }],
-  [6, 'a restore beside an older release', recordOf(west, 4), { move: {} }],
-  [dated, 'a restore at home, which must outrank an unseen one', own, { move: restore }],
-  [4, 'a restore that is repeated while both Regions answer', own, { move: restore, isCut: false }],
+  [6, 'a restore alongside an older release', recordOf(west, 4), { move: {} }],
+  [dated, 'a restore in the home Region, which must outrank an unseen one', own, { move: restore }],
+  [4, 'a restore that is repeated while both Regions respond', own, { move: restore, isCut: false }],
 ])('the counter is %i for %s', (counter, _, mine, how) => {
   expect(inEast(mine, how).epoch).toEqual({ counter, region: east });
 });
 
-test('new endpoints keep the time since which clients use the Region, and a move does not', () => {
+test('new endpoints keep the time at which clients started using the Region, but a cutover resets it', () => {
   expect(inEast(renamed, {}).promotedAt).toBe(own.promotedAt);
   expect(inEast(recordOf(west, 4), { move: restore }).promotedAt).toBe(instant(now));
 });

@@ -93,7 +93,7 @@ const dead = { ...seen, here: home, cache: withSpare, refuge: spare, isFreeAbroa
 const warning = { reason: 'RestoreDiffers', subject: 'dns', detail: 'd', todo: 't' };
 const backup = { cache: 'catalog', region: home, reason: 'r', removed: [], closedAt: ago(0) };
 
-/** Each row has the words of the subject, of who can write, of what to do, and of the rest, in that order. */
+/** Each row has four patterns: the subject, the line on who can write, the next step, and the rest of the page. */
 test.each<[string, Page, cache?: typeof catalog]>([
   [
     'ALARM||restore the cache in us-east-1|only if they have a network path to it.*latest backup:.*--region us-east-1.*us-west-2, if that is not possible.*--region us-west-2',
@@ -414,7 +414,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   expect(body).not.toMatch(/undefined|\d{2}T\d{2}|\bled\b/);
 });
 
-test('no page offers to move clients back to a cluster that has lost its keys, or does not answer', () => {
+test('no page offers to move clients back to a cluster that has lost its keys, or does not respond', () => {
   const silent = { ...counted(home, 0), count: { outcome: 'unknown', detail: 'no answer' } } as const;
   expect(cacheFollowsPage({ ...left(100, 100), left: silent }).requests).toEqual([]);
   expect(cacheFollowsPage(left(1, 100)).requests).toEqual([]);
@@ -423,14 +423,14 @@ test('no page offers to move clients back to a cluster that has lost its keys, o
 const withoutDns = ending({}, published('DNS'));
 
 test.each<[string, string | undefined, Page]>([
-  ['holds beside a cache that may be down', 'RESTORING/one', ending({}, stays(true))],
+  ['is held while the cache may be down', 'RESTORING/one', ending({}, stays(true))],
   ['cannot begin during an outage', 'RESTORING/one', ending({ obstacles: ['o'] })],
   [
-    'leaves the clients of DNS behind',
+    'leaves DNS clients behind',
     'DIFFERENCE/RecordNotChanged',
     { ...withoutDns, ...troublesOf(withoutDns, { topic: 'over', before: undefined, isNoted: true }) },
   ],
-  ['holds beside a cache that serves', undefined, ending({}, stays(false))],
+  ['is held while the cache is serving clients', undefined, ending({}, stays(false))],
   ['is a dry run', undefined, ending({ ...dryRun, obstacles: ['o'] })],
   ['is a test', undefined, ending({ ...tested, obstacles: ['o'] })],
   ['copies a datastore', undefined, ending({ obstacles: ['o'] }, {}, copy)],
@@ -439,24 +439,24 @@ test.each<[string, string | undefined, Page]>([
   expect(key).toBe(trouble && `failover/catalog/us-west-2/${trouble}`);
 });
 
-test('a Region that returns after a move wakes people only if its applications may be stranded', () => {
+test('a Region that recovers after a cutover opens an incident only if its applications may be stranded', () => {
   const wakes = (more: object) => cacheFollowsPage({ ...left(90, 100), ...more }).wakes === true;
   expect(
     [{ missedAt: ago(600_000), cache: withSpare }, { cache: withSpare }, { missedAt: ago(600_000) }].map(wakes),
   ).toEqual([true, false, false]);
 });
 
-test('an open incident of such a return does not swallow that of the next one', () => {
+test('an open incident for one recovery does not suppress the incident for the next', () => {
   const keyOf = (missedAt: string) =>
     messageOf(cacheFollowsPage({ ...left(90, 100), cache: withSpare, missedAt })).pager.opens?.key;
   expect(keyOf(ago(1000))).not.toBe(keyOf(ago(2000)));
 });
 
-test('a move of clients resolves each incident of the outage, also one that woke people again', () => {
+test('a cutover resolves every incident of the outage, including one that was opened on escalation', () => {
   expect(cacheFollowsPage(left(1, 1)).ends).toEqual(['ALARM', 'ALARM/again']);
 });
 
-test('before a restore that may help no listed service, the page of the outage and the dry run say so', () => {
+test('the outage page and the dry run both warn if a restore may not help any listed service', () => {
   const listing = (...regions: string[]) =>
     ({
       ...catalog,

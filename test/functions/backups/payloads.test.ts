@@ -10,13 +10,13 @@ import { publishCacheHere } from '../../../functions/handlers/publish-cache.ts';
 import { takeSnapshot } from '../../../functions/handlers/take-snapshot.ts';
 import { warmUp } from '../../../functions/handlers/warm-up.ts';
 
-/** What requests and payloads may choose, and what only the configuration may. */
+/** These tests cover which values a request or payload can set, and which only the configuration can set. */
 const name = 'catalog-202612220000';
 const at = '2026-12-22T00:00:00.000Z';
 const clock = { now: () => new Date(at) };
 const [home, away] = ['us-east-1', 'us-west-2'].map((region) => ({ config: demo, region }) as never) as [never, never];
 
-test('a backup for a time in the future is refused', async () => {
+test('a backup for a time in the future is rejected', async () => {
   const request = { cache: 'catalog', scheduledAt: '2099-01-01T00:00:00Z' };
   await expect(
     openBackup({ clock } as never, home)({ request, execution: { startedAt: at } } as never),
@@ -26,7 +26,7 @@ test('a backup for a time in the future is refused', async () => {
   });
 });
 
-test('a cluster gets the network and the login of the configuration, and the files of its backup', async () => {
+test('a cluster gets its network and credentials from the configuration, and its files from the backup', async () => {
   const file = { key: `${name}-0001.rdb`, bytes: 1, etag: '"1"', writtenAt: at };
   const manifest = {
     version: 1,
@@ -87,12 +87,12 @@ test.each([
   [{ existing: true }, away, 'one', 'omit "existing"'],
   [{}, home, 'one', 'start the test in us-west-2'],
   [{}, away, 'prüfung', 'must be ASCII'],
-])('a test is refused: %j', async (more, settings, execution, words) => {
+])('a test is rejected: %j', async (more, settings, execution, words) => {
   const input = { request: { cache: 'catalog', test: true, ...more }, execution: { name: execution } };
   await expect(openRestore({} as never, settings)(input as never)).rejects.toThrow(words);
 });
 
-test('a test neither warms up nor publishes, whatever invokes these functions', async () => {
+test('a test neither warms up nor publishes, regardless of what invokes these functions', async () => {
   const input = { state: { restore: { cache: 'catalog', test: true } } } as never;
   for (const step of [warmUp, publishCacheHere]) await expect(step({} as never, away)(input)).rejects.toThrow('a test');
 });
@@ -113,7 +113,7 @@ test('a test logs in with a token for its own cluster', async () => {
   expect(signed).toEqual([['catalog', 'us-west-2', 'restore-test-catalog']]);
 });
 
-test('only the configured function fills a cache', async () => {
+test('only the configured function warms up a cache', async () => {
   const restore = { cache: 'catalog', warmUp: 'a function of another cache' };
   expect(await warmUp({ clock } as never, away)({ state: { restore } } as never)).toMatchObject({ isOver: true });
 });

@@ -89,7 +89,7 @@ test.each<[string, Partial<RestoreFacts>]>([
   ['real restore may be needed', testing({ isOutage: true })],
   ['was not created by a restore test', testing(cluster('available'))],
   ['belongs to another test', testing({ cluster: { status: 'creating', testedBy: 'two' } })],
-])('a run holds: %s', (words, facts) => {
+])('a run is held: %s', (words, facts) => {
   expect(planned(facts).obstacles).toEqual([expect.stringMatching(new RegExp(words))]);
 });
 
@@ -142,7 +142,7 @@ test.each<[string, Partial<RestoreFacts>]>([
     'lacks these features of the original cache: IPv6',
     { found: [backupOf({ settings: { networkType: 'dual_stack' } })] },
   ],
-])('a run goes on, and says: %s', (words, facts) => {
+])('a run continues and reports: %s', (words, facts) => {
   const { obstacles, notes } = planned(facts);
   expect([obstacles, notes.join(' ')]).toEqual([[], expect.stringMatching(new RegExp(words))]);
 });
@@ -162,21 +162,24 @@ test.each([
   [true, own, undefined, ['log', 'SNS']],
   [true, own, 'cache.t4g.small', ['durability', 'log', 'SNS']],
   [false, {}, undefined, ['durability', 'TLS', 'parameter group', 'user group', 'KMS', 'log', 'SNS']],
-])('a restored cluster keeps its settings, or names the lost ones: TLS %s, %j, %s', (tls, restore, nodeType, lost) => {
-  const backup = backupOf({ settings: { ...kept, ...regional } });
-  const cache = { ...catalog, access: { tls }, restore: { [away]: { ...catalog.restore[away], ...restore } } };
-  const order = clusterOrder(backup, { cache: cache as BackedUpCache, region: away, nodeType });
-  expect(order).not.toHaveProperty('testSchedule');
-  expect(order?.kept).toEqual({ ...kept, ...(lost.includes('durability') && { durability: undefined }) });
-  expect(order && lostSettings(backup.manifest, order)).toEqual(lost.map((words) => expect.stringContaining(words)));
-});
+])(
+  'a restored cluster keeps its settings, or the lost settings are listed: TLS %s, %j, %s',
+  (tls, restore, nodeType, lost) => {
+    const backup = backupOf({ settings: { ...kept, ...regional } });
+    const cache = { ...catalog, access: { tls }, restore: { [away]: { ...catalog.restore[away], ...restore } } };
+    const order = clusterOrder(backup, { cache: cache as BackedUpCache, region: away, nodeType });
+    expect(order).not.toHaveProperty('testSchedule');
+    expect(order?.kept).toEqual({ ...kept, ...(lost.includes('durability') && { durability: undefined }) });
+    expect(order && lostSettings(backup.manifest, order)).toEqual(lost.map((words) => expect.stringContaining(words)));
+  },
+);
 
 test.each([
   ['8', away, '8.0', 'valkey8', 'aws'],
   ['6.2.6', 'cn-north-1', '6.2', 'valkey6.x', 'aws-cn'],
   ['5.0.6', 'xx-new-1', '5.0.6', 'valkey5.0', 'aws'],
 ])(
-  'version %s is ordered in %s as %s, with its default parameter group',
+  'version %s is requested in %s as %s, with its default parameter group',
   (version, region, engineVersion, family, partition) => {
     const cache = { ...catalog, replicationGroups: { [region]: 'id' }, restore: { [region]: catalog.restore[away] } };
     expect(
@@ -190,7 +193,7 @@ test.each([
   },
 );
 
-test('a cache or a Region that is not configured is named, with those that are', () => {
+test('the error for an unconfigured cache or Region lists the configured ones', () => {
   expect(() => cacheOf(config, 'constructor')).toThrow('configured: catalog');
   expect(() => cacheOf({ ...config, backups: undefined }, 'catalog')).toThrow('configured: none');
   expect(() => clusterIn(catalog, 'eu-west-1')).toThrow('only in us-east-1 and us-west-2');
@@ -209,13 +212,13 @@ const moving = (from: number | undefined, to: number | undefined, more: Partial<
     ...more,
   });
 
-test('a move names a backup that is newer than the cluster, even by a minute', () => {
+test('a cutover mentions a backup that is newer than the cluster, even by a minute', () => {
   const notesIfLeft = (promotedAt: string) => moving(undefined, 100, { promotedAt }).notes.join(' ');
   expect(notesIfLeft(ago(181 * 60_000))).toContain(`The backup ${manifest.backup} is newer`);
   expect(notesIfLeft(ago(179 * 60_000))).not.toContain('is newer');
 });
 
-test('whoever moves clients is told how many keys each cluster holds now', () => {
+test('a cutover reports how many keys each cluster currently holds', () => {
   expect(moving(undefined, 60).notes.slice(0, 2)).toEqual([
     'catalog-usw2 in us-west-2 currently holds 60 keys.',
     'Cannot currently count the keys in catalog-use1 in us-east-1: no answer.',
@@ -228,9 +231,9 @@ test.each<[string, RegExp | undefined, ReturnType<typeof planned>]>([
   ['no key, from a cluster that has only our own', undefined, moving(2, 0)],
   ['keys that cannot be counted', /are unknown/, moving(100, undefined)],
   ['far fewer keys than the backup of a lost cluster', /of the 100 keys in the backup/, moving(undefined, 20)],
-  ['what has not expired of that backup', undefined, moving(undefined, 20, cluster('available', manifest.backup))],
+  ['the unexpired keys of that backup', undefined, moving(undefined, 20, cluster('available', manifest.backup))],
   [
-    'all of a backup that does not say what expires',
+    'all keys of a backup without expiry data',
     undefined,
     moving(undefined, 10, { ...cluster('available', manifest.backup), found: [backupOf({ expiring: undefined })] }),
   ],
@@ -247,11 +250,11 @@ test.each<[string, RegExp | undefined, ReturnType<typeof planned>]>([
     moving(undefined, 100, { promotedAt: '2026-12-21T00:00:00.000Z' }),
   ],
   ['any keys, if nothing else is left', undefined, moving(undefined, 0, { found: [] })],
-])('a move to a cluster with %s needs the word of people for: %s', (_, risk, { obstacles, needsAccept }) => {
+])('a cutover to a cluster with %s requires accepting: %s', (_, risk, { obstacles, needsAccept }) => {
   expect([obstacles, needsAccept]).toEqual(risk ? [[expect.stringMatching(risk)], true] : [[], undefined]);
 });
 
-test('people can accept a move to far fewer keys, and the run notes that', () => {
+test('an operator can accept a cutover to far fewer keys, and the run records that', () => {
   const { obstacles, notes } = moving(100, 0, asking({ existing: true, accept: true }));
   expect([obstacles, notes.at(-1)]).toEqual([
     [],
@@ -264,7 +267,7 @@ const dated = (dataFrom: string) => backupOf({ dataFrom, region: away }, Date.pa
 
 test.each<[string, boolean, object, string[], Partial<RestoreFacts>]>([
   ['a rollback', true, named, [], {}],
-  ['a restore that passed a backup over', true, {}, [ago(3_600_000)], {}],
+  ['a restore that skipped a backup', true, {}, [ago(3_600_000)], {}],
   ['a planned migration', false, { ...named, keepClients: true }, [], {}],
   ['a restore in an outage', false, { ...named, servedBy: undefined }, [], {}],
   ['another move, an hour before a rollback', false, named, [], { promotedAt: ago(3_600_000) }],
@@ -275,18 +278,21 @@ test.each<[string, boolean, object, string[], Partial<RestoreFacts>]>([
     [],
     { ...cluster('available', manifest.backup), isUsed: false },
   ],
-])('a move back to the cluster that clients left by %s needs the word of people: %s', (_, isHeld, run, newer, more) => {
-  const restore = { ...restoredBy(aRestoration({ region: home, ...run })), usedAt: ago(0) };
-  const found = doubtingPassedOver([manifest.dataFrom, ...newer].map(dated), [restore as never]);
-  const { obstacles } = moving(100, 100, { found, promotedAt: ago(1000), ...more });
-  expect(obstacles).toEqual(isHeld ? [expect.stringContaining('may contain corrupted data')] : []);
-});
+])(
+  'a cutover back to the cluster that clients left by %s must be accepted explicitly: %s',
+  (_, isHeld, run, newer, more) => {
+    const restore = { ...restoredBy(aRestoration({ region: home, ...run })), usedAt: ago(0) };
+    const found = doubtingPassedOver([manifest.dataFrom, ...newer].map(dated), [restore as never]);
+    const { obstacles } = moving(100, 100, { found, promotedAt: ago(1000), ...more });
+    expect(obstacles).toEqual(isHeld ? [expect.stringContaining('may contain corrupted data')] : []);
+  },
+);
 
 test.each([
   ['a backup that is missing', 'pruned', 1],
   ['no backup', undefined, 0],
   ['a backup that is there, but incomplete', manifest.backup, 0],
-])('only a missing backup may be among the deleted files: the request names %s', (_, backup, count) => {
+])('only a missing backup may be among the deleted files: the request specifies %s', (_, backup, count) => {
   const { notes } = planned({ ...asking({ backup }), found: [{ ...backupOf(), missing: ['file'] }] });
   expect(notes.filter((note) => note.includes('#recover-a-deleted-backup'))).toHaveLength(count);
 });

@@ -36,7 +36,7 @@ const deletedWhile = async (
   return deleted;
 };
 
-test('a needless backup is deleted, its manifest first', async () => {
+test('a backup that is no longer needed is deleted, starting with its manifest', async () => {
   expect(await deletedWhile({ 'catalog-usw2': 'available' })).toEqual([
     'catalog-202612100000.json',
     'catalog-202612100000-0001.rdb',
@@ -50,7 +50,7 @@ test.each(['catalog-usw2', 'catalog-usw2-b', 'restore-test-catalog'])(
   },
 );
 
-test('backups of a cluster that clients had left push no earlier one out', async () => {
+test('backups of a cluster that clients have left do not displace earlier backups', async () => {
   const moved = { primaryRegion: away, epoch: { counter: 2, region: away }, promotedAt: '2026-12-10T12:00:00.000Z' };
   expect(await deletedWhile({}, { ...aDoubt.parameter, primary: 'a.host', ...moved })).toEqual([]);
 });

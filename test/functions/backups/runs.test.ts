@@ -4,9 +4,9 @@ import { readRunOrStopped } from '../../../functions/backups/io/runs.ts';
 import { ago, answered, aRun, away, denied, home } from './a-backup.ts';
 
 test.each([
-  ['stopped', 'no other one runs', answered([])],
-  ['run', 'another one runs', answered([aRun])],
-  [undefined, 'its Region does not say whether another one runs', denied],
+  ['stopped', 'no other restore is running', answered([])],
+  ['run', 'another restore is running', answered([aRun])],
+  [undefined, 'it is unknown whether another restore is running', denied],
 ])('a stopped restore leaves the fact %s if %s', async (fact, _, running) => {
   const lists = { RUNNING: running, ABORTED: answered([aRun]) };
   const seen = await readRunOrStopped(

@@ -20,7 +20,7 @@ const earlier = (at: number, region: string, settings?: ClusterSettings) => ({
   manifest: { ...manifest, region, settings },
 });
 
-test('a backup has the tags that people can set, or else those that were last read', () => {
+test('a backup has the user-defined tags, or otherwise the tags that were last read', () => {
   const found = [earlier(1, home, { tags: { old: '' } }), earlier(3, home), earlier(2, away, { tags }), { at: 4 }];
   const read = { ...tags, 'aws:cloudformation:stack-name': 'shop', 'AWS:other': '' };
   expect(backedUp({ tags: read }).settings).toEqual({ tags });
@@ -29,18 +29,18 @@ test('a backup has the tags that people can set, or else those that were last re
   expect(backedUp({}).settings).toEqual({ areTagsUnknown: true });
 });
 
-test('backups remember the log delivery of the other Region, for the way back', () => {
+test("backups keep the other Region's log delivery settings for the failback", () => {
   for (const last of [earlier(1, away, { logs }), earlier(1, home, { logsElsewhere: logs })])
     expect(backedUp({ tags, earlier: [last] }).settings).toEqual({ tags, logsElsewhere: logs });
   expect(backedUp({ tags, earlier: [earlier(1, home, { logs })] }).settings).toEqual({ tags });
 });
 
-test('a backup says if it is of a replica', () => {
+test('a backup records whether it was taken from a replica', () => {
   const of = (node: string) => backedUp({ snapshot: { shards: [], node }, group: { replicas: ['two'] } }).fromReplica;
   expect([of('one'), of('two')]).toEqual([undefined, true]);
 });
 
-test('tags and logs that cannot be parsed cost no other setting', () => {
+test('tags and logs that cannot be parsed do not affect other settings', () => {
   expect(Manifest.parse({ ...manifest, settings: { tags: [1], logs: 1, tls: true } }).settings).toEqual({ tls: true });
 });
 
@@ -56,14 +56,17 @@ test.each<[string, ClusterSettings, object, string[]]>([
   [away, { tags, logs, deliversLogs: true }, { tags }, ['log delivery']],
   [away, { logsElsewhere: logs }, { logs }, []],
   [home, { deliversLogs: true, areTagsUnknown: true }, {}, ['log delivery', 'tags (they could not be read)']],
-])('logs go only to destinations of the Region, and what is lost is named: %s, %j', (region, had, kept, named) => {
-  const { order, lost } = ordered(region, had);
-  expect([order.kept, lost]).toEqual([kept, named]);
-});
+])(
+  'logs go only to destinations in the Region, and lost destinations are listed: %s, %j',
+  (region, had, kept, named) => {
+    const { order, lost } = ordered(region, had);
+    expect([order.kept, lost]).toEqual([kept, named]);
+  },
+);
 
 const { order } = ordered(home, { tags, logs });
 
-/** Orders a cluster from an ElastiCache that refuses as `refusal` says. */
+/** Requests a cluster from a fake ElastiCache that rejects requests according to `refusal`. */
 const placed = async (wanted: ClusterOrder, refusal: (kept: Required<ClusterSettings>) => string | false) => {
   const made: unknown[] = [];
   const create = async ({ kept }: ClusterOrder) => {
@@ -80,7 +83,7 @@ test.each<[string, (kept: ClusterSettings) => unknown, object, RegExp | undefine
   ['the logs', (kept) => kept.logs?.length, { tags, logs: [] }, /without its log delivery\..*No: never/],
   ['the old tags', (kept) => kept.tags?.team !== 'platform', { tags: ofDeployment, logs }, /without its tags\./],
   ['both', (kept) => kept.tags?.team ?? kept.logs?.length, { tags: {}, logs: [] }, /its tags and its log delivery/],
-])('if ElastiCache refuses %s, the cluster gets the rest', async (_, isRefused, kept, words) => {
+])('if ElastiCache rejects %s, the cluster gets the rest', async (_, isRefused, kept, words) => {
   const { made, lacks } = await placed(order, (asked) => Boolean(isRefused(asked)) && 'No: never');
   expect([made, lacks]).toEqual([[kept], words && expect.stringMatching(words)]);
 });
@@ -89,7 +92,7 @@ test("a test gets the deployment's tags, and neither the tags nor the logs of pr
   expect((await placed({ ...order, testedBy: 'one' }, () => false)).made).toEqual([{ tags: ofDeployment, logs: [] }]);
 });
 
-test('a cluster without tags and logs is ordered once, and gets those of the deployment only if it must', () => {
+test("a cluster without tags and logs is requested once, and gets the deployment's tags only if necessary", () => {
   const { kept: _, ...plain } = order;
   expect(attemptsAt(plain)).toHaveLength(1);
   expect(attemptsAt(plain, ofDeployment).map(({ order, without }) => [order.kept?.tags, without])).toEqual([
@@ -98,19 +101,19 @@ test('a cluster without tags and logs is ordered once, and gets those of the dep
   ]);
 });
 
-test('a lack of capacity is no reason to give up tags', async () => {
+test('insufficient capacity is not a reason to drop tags', async () => {
   const refusal = 'InsufficientCacheClusterCapacityFault: none';
   await expect(placed(order, (kept) => kept.tags.team !== undefined && refusal)).rejects.toThrow(refusal);
 });
 
-test('if every order is refused, people read each reason once, that of the plainest first', async () => {
+test('if every create request is rejected, each reason is reported once, starting with the simplest request', async () => {
   await expect(placed(order, () => 'Invalid: port')).rejects.toThrow(/^Invalid: port$/);
   await expect(placed(order, (kept) => (kept.logs.length > 0 ? 'Invalid: logs' : 'Denied: no'))).rejects.toThrow(
     /^Denied: no\. For another request, it returned Invalid: logs\.$/,
   );
 });
 
-test('the report says what the cluster was refused', () => {
+test('the report lists the settings that ElastiCache rejected', () => {
   const created = { isOver: false, detail: '', lacks: 'It has no tags.' };
   expect(restoreReport({ restore: aRestoration(), created }, ago(0)).notes).toEqual([created.lacks]);
 });

@@ -34,7 +34,7 @@ test.each([
 test.each([
   ['refuted', 'moves clients', away],
   ['unknown', 'keeps them in the same Region', home],
-])('while its Region does not answer, a host outside ElastiCache is %s if it %s', (verdict, _, primaryRegion) => {
+])('while its Region does not respond, a host outside ElastiCache is %s if it %s', (verdict, _, primaryRegion) => {
   const noted = { ...parameter, primaryRegion, primary: 'master.catalog.x.use1.cache.amazonaws.com' };
   const sources = { cache: catalog, earlier: [], member: undefined, noted, ...published(denied) };
   expect(judgeParameter({ ...parameter, primary: 'a.example' }, sources as never).verdict).toBe(verdict);
@@ -61,7 +61,7 @@ test('a wrong parameter misleads clients until a higher one replaces it', () => 
   expect([misleadingOf([aDoubt]), misleadingOf([aDoubt, higher])]).toEqual([aDoubt, undefined]);
 });
 
-test('only a host outside ElastiCache is certainly an edit, so only then the value before it is named', () => {
+test('the previous value is reported only for a host outside ElastiCache, which is certainly an edit', () => {
   const naming = (primary: string) => ({ ...parameter, primary });
   const [before, foreign] = [naming('master.catalog-use1.x.use1.cache.amazonaws.com'), naming('a.example')];
   const judge = (value: typeof before) =>

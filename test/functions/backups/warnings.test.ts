@@ -34,7 +34,7 @@ test.each([
   ],
   ['run on cache.t4g.small, but the cache ran on cache.r7g.large', 'cache.t4g.small', {}],
   ['1 of its 2 shards, and 1 of its 2 replicas', 'cache.r7g.large', { shards: 2, replicas: 2 }],
-])('no cache shrinks in silence: %s', (words, nodeType, present) => {
+])('a smaller restored cache always causes a warning: %s', (words, nodeType, present) => {
   expect(changeWarnings({ nodeType, replicas: 1 }, { present, manifest }).map(describe).join()).toMatch(
     new RegExp(words),
   );
@@ -61,7 +61,7 @@ test.each([
   ['newer backup, newer.*wait for it to replicate.$', older, newer, catalog],
   ['newer backup, newer.*or restore in us-east-1', [], newer, withSpare],
   ['whether us-east-1 has a newer backup: AccessDenied', older, denied, catalog],
-])('a dry run names a newer backup that it cannot reach: %s', (words, found, newest, cache) => {
+])('a dry run reports a newer backup that it cannot reach: %s', (words, found, newest, cache) => {
   expect(newerBackupWarnings(found, { cache, there: home, newest }).map(describe).join()).toMatch(new RegExp(words));
 });
 

@@ -29,7 +29,7 @@ const served = { state: 'served', detail: 'd', isRegionSilent: false, isLoginRef
 
 type Held = readonly [parameter: typeof first, verdict?: string] | undefined;
 
-/** A pass at home, with the parameters of both Regions. */
+/** A pass in the home Region, with the parameters from both Regions. */
 const seeing = (own: Held, other: Held, more: object = {}): EndedPass => {
   const both = [
     [home, own],
@@ -61,26 +61,38 @@ test.each<[string, string, EndedPass]>([
     '',
     seeing(undefined, undefined, { cluster: answered({ ...member, globalReplicationGroupId: 'g' }) }),
   ],
-  ['nothing says whether clients use the spare', 'unpublished', seeing(undefined, undefined, { isGuess: true })],
-  ['that, and the parameter is wrong', 'unconfirmed', seeing([first, 'refuted'], undefined, { isGuess: true })],
+  ['it is unknown whether clients use the spare', 'unpublished', seeing(undefined, undefined, { isGuess: true })],
+  [
+    'use of the spare is unknown, and the parameter is wrong',
+    'unconfirmed',
+    seeing([first, 'refuted'], undefined, { isGuess: true }),
+  ],
   ['the spare in use was removed', 'unconfirmed', seeing([first, 'refuted'], undefined, { removedSpare: 'b' })],
   [
-    'clients have come, and no run has noted it',
+    'clients have come, and no run has recorded it',
     'note, arrivedFrom',
     seeing([to(home, 3)], [moved], { noted: answered(moved) }),
   ],
   ['clients may have left', 'unpublished', seeing(undefined, undefined, { traced: { doubt: 'why' } })],
   ['the other Region has restored', 'write 2, left, note', seeing([first], [moved])],
-  ['that, and its own cluster is gone', 'write 2, note', seeing([first], [moved], { cluster: absent })],
   [
-    'that, and its own cluster is being deleted',
+    'the other Region has restored, and the local cluster is gone',
+    'write 2, note',
+    seeing([first], [moved], { cluster: absent }),
+  ],
+  [
+    'the other Region has restored, and the local cluster is being deleted',
     'write 2, note',
     seeing([first], [moved], { cluster: answered({ status: 'deleting' }) }),
   ],
-  ['that, and its note cannot be read', 'write 2, left', seeing([first], [moved], { noted: denied })],
+  [
+    'the other Region has restored, and its record cannot be read',
+    'write 2, left',
+    seeing([first], [moved], { noted: denied }),
+  ],
   ['a restore cannot be confirmed', 'unconfirmed', seeing([first], [moved, 'unknown'])],
-  ['the other Region names a cluster that is wrong', 'unconfirmed', seeing([first], [moved, 'refuted'])],
-  ['its copy names endpoints that do not exist', 'write 3, note', seeing([moved, 'refuted'], [first])],
+  ['the other Region reports a cluster that is wrong', 'unconfirmed', seeing([first], [moved, 'refuted'])],
+  ['its copy points to endpoints that do not exist', 'write 3, note', seeing([moved, 'refuted'], [first])],
   ['its copy may come from a restore', 'unconfirmed', seeing([moved, 'disowned'], [first])],
   [
     'it has lost a value that nobody can confirm',
@@ -93,7 +105,7 @@ test.each<[string, string, EndedPass]>([
     seeing([{ ...first, primary: 'old.host' }, 'refuted'], undefined, { noted: denied }),
   ],
   [
-    'a wrong value names the cluster that clients have left',
+    'a wrong value points to the cluster that clients have left',
     'unconfirmed',
     seeing([to(home, 50), 'refuted'], undefined, { noted: answered(moved) }),
   ],
@@ -114,7 +126,7 @@ test.each<[string, string, EndedPass]>([
   ).toBe(steps);
 });
 
-test('a Region looks for traces of a move before it publishes its own cluster, or puts that value back', () => {
+test('a Region looks for evidence of a cutover before it publishes or republishes its local cluster', () => {
   const lost = seeing(undefined, undefined, { lost: first, cluster: dark });
   expect([seeing([first], [first]), lost, seeing([first], [moved])].map(claimsOwnCluster)).toEqual([true, true, false]);
 });
@@ -130,11 +142,15 @@ const wrong = { unconfirmed: { doubted: aDoubt } };
 const cut = { published: new Map([[away, dark]]) };
 
 test.each<[string, object, unknown[]]>([
-  ['a record that is right', resolving('a.host'), ['served', home, undefined]],
+  ['a record that is correct', resolving('a.host'), ['served', home, undefined]],
   ['no record yet', resolving(), ['served', home, false]],
   ['a record that is behind', resolving('old'), ['served', home, true]],
-  ['that, in an outage', resolving('old', { state: 'unserved' }), ['not-served', home, false]],
-  ['that, while clients use the other Region', { ...resolving('old'), parameter: moved }, ['served', away, undefined]],
+  ['a record that is behind, in an outage', resolving('old', { state: 'unserved' }), ['not-served', home, false]],
+  [
+    'a record that is behind while clients use the other Region',
+    { ...resolving('old'), parameter: moved },
+    ['served', away, undefined],
+  ],
   ['a wrong parameter', { ...resolving('old'), ...wrong }, ['unconfirmed', undefined, undefined]],
   ['no parameter', { parameter: undefined }, ['nothing to publish', undefined, undefined]],
 ])('with %s: the outcome, whose outage counts, and whether a change of the record is paged', (_, more, planned) => {
@@ -164,7 +180,7 @@ test.each<[string[], object]>([
   expect(problemsIn(pass(more)).map(({ reason }) => reason)).toEqual(reasons);
 });
 
-test('a parameter that was paged as wrong stays in doubt while it cannot be read, and no page calls all clients served', () => {
+test('a parameter that was paged as wrong stays suspect while it is unreadable, and no page reports that all clients can write', () => {
   const paged = { standing: [{ reason: 'Unconfirmed', pagedAt: ago(0) }] } as never;
   expect([isDoubted(pass(cut), paged), isDoubted(pass(), paged), isDoubted(pass(cut), {} as never)]).toEqual([
     true,
@@ -183,18 +199,18 @@ const checks = {
   s: { state: 'unknown', isRegionSilent: true },
 } as const;
 
-/** A letter is a minute. The pages: `A` is ALARM, `W` an ALARM that wakes again, and `O` is OK. */
+/** Each letter is one minute. For the pages, `A` is ALARM, `W` is an ALARM that opens a new incident, and `O` is OK. */
 test.each([
   ['a short gap', home, '.xxx..', ''],
   ['an outage', home, 'xxxxx?x..', '   A   O'],
-  ['an outage that ends with a refused login', home, 'xxxxl', '   AO'],
+  ['an outage that ends with an authentication failure', home, 'xxxxl', '   AO'],
   ['a full cache that dies', home, 'fffffxxxxxx', '   A    W'],
   ['a full cache that misses a check', home, 'fffffxfffff', '   A'],
   ['a full cache that dies before its first page', home, 'ffxxxxxx', '   A'],
   ['one that dies just before its hourly page', home, `${'f'.repeat(62)}xxxxx`, `   A${' '.repeat(61)}W`],
   ['one that misses the check of that page', home, `${'f'.repeat(63)}xff`, `   A${' '.repeat(60)}A`],
   ['an outage that its own Region can page', away, 'xxxxx', ''],
-  ['a silent Region', away, 'sssss.', '   A O'],
+  ['an unresponsive Region', away, 'sssss.', '   A O'],
 ])('%s, seen from %s', (_, here, minutes, pages) => {
   let outage: Outage | undefined;
   const paged = [...minutes].map((letter, minute) => {
@@ -207,7 +223,7 @@ test.each([
   expect(paged.join('').trimEnd()).toBe(pages);
 });
 
-test('an outage soon after a move begins at its own time', () => {
+test('an outage shortly after a cutover has its own start time', () => {
   const move = {
     since: ago(minuteMs),
     servedSince: ago(minuteMs),
@@ -221,7 +237,7 @@ test('an outage soon after a move begins at its own time', () => {
 test.each([
   ['StandbyAway (us-west-2)', /^StandbyAway \(us-west-2\): that Region cannot be reached/],
   ['OfANewerRelease', /see its section in the runbook/],
-])('gdf says what the problem %s of a cache means', (name, words) => {
+])('gdf explains the cache problem %s', (name, words) => {
   expect(onProblem(name)).toMatch(words);
 });
 
@@ -232,12 +248,12 @@ const unchecked = (own: object) => seeing([{ ...real, ...own }, 'unknown'], [rea
 test.each<[string, boolean, EndedPass]>([
   ['a refuted host', true, seeing([foreign, 'refuted'], [first])],
   [
-    'a refuted host before anything was noted',
+    'a refuted host before anything was recorded',
     true,
     seeing([foreign, 'refuted'], [first], { noted: answered(undefined) }),
   ],
   ['a refuted host in the other Region', false, seeing([first], [foreign, 'refuted'])],
-  ['a host that cannot be checked, as after a restore by hand', false, unchecked({ primary: `b-${real.primary}` })],
+  ['a host that cannot be checked, as after a manual restore', false, unchecked({ primary: `b-${real.primary}` })],
   ['a host outside ElastiCache that cannot be checked', true, unchecked({ primary: foreign.primary })],
   ['such a reader', true, unchecked({ reader: foreign.primary })],
   ['such a host, if the confirmed one has no known form either', false, seeing([foreign, 'unknown'], [first])],
@@ -251,7 +267,7 @@ test.each([
   ['a restore there', moved, 1],
   ['nothing that can be read', undefined, 1],
 ])(
-  'a foreign host in the other Region is outranked only if it hides no move: it replaced %s',
+  'an unknown host in the other Region is overridden only if it does not hide a cutover: it replaced %s',
   (_, replaced, counter) => {
     const pass = seeing([first], [{ ...to(away, 9), primary: foreign.primary }, 'refuted']);
     const judged = pass.judged.map((each) => (each.region === away ? { ...each, replaced } : each));

@@ -15,7 +15,7 @@ test.each([
   expect(conditionOf({ state: 'unserved', refusal, isRegionSilent: false })).toBe(condition);
 });
 
-test('a write that fails only from here shows no dead cache', () => {
+test('a write that fails only from this Region does not prove that the cache is dead', () => {
   const fromHere = (isRegionSilent: boolean) => conditionOf({ state: 'unserved', where: away, isRegionSilent });
   expect([fromHere(true), fromHere(false)]).toEqual(['unseen', 'unknown']);
 });
@@ -31,13 +31,13 @@ const movesOf = (run: object): readonly string[] =>
     ),
   );
 
-test('a restore takes clients only from a cache that is gone at its end, and did not answer at its start', () => {
+test('a restore moves clients only if their cache did not respond at the start and is gone at the end', () => {
   expect(movesOf({})).toEqual(['dead', 'unseen', 'unknown'].flatMap((start) => [`${start}, dead`, `${start}, unseen`]));
   expect(movesOf({ keepClients: true })).toEqual([]);
   expect(movesOf({ region: home })).toHaveLength(conditions.length ** 2);
 });
 
-test('beside the cluster in use, the same rule holds as in the other Region', () => {
+test('the same rule applies alongside the active cluster as in the other Region', () => {
   const stays = (condition: Condition, more = {}) => {
     const inUse = { ...atHome, condition, detail: 'd' };
     return whyToStay({ region: home, replicationGroupId: spare.id, inUse, ...more }, inUse)?.held;
@@ -50,13 +50,13 @@ test('beside the cluster in use, the same rule holds as in the other Region', ()
 test.each<[string, Condition, object]>([
   ['exists', 'unknown', { member: answered({}) }],
   ['does not exist', 'dead', { member: { ...denied, code: 'ReplicationGroupNotFoundFault' } }],
-  ['is in a silent Region', 'unseen', { isDark: true }],
-  ['is in a silent Region, beside a wrong parameter', 'unknown', { isDark: true, misleading: aDoubt }],
-])('if no parameter is believed, and the other cluster %s, that cluster is %s', (_, condition, read) => {
+  ['is in an unresponsive Region', 'unseen', { isDark: true }],
+  ['is in an unresponsive Region, alongside a wrong parameter', 'unknown', { isDark: true, misleading: aDoubt }],
+])('if no parameter is trusted and the other cluster %s, that cluster is %s', (_, condition, read) => {
   expect(clusterInUse({ there: home, isDark: false, ...read } as never).condition).toBe(condition);
 });
 
-test('a cluster that takes writes is not the one in use if DNS shows its successor', () => {
+test('a cluster that accepts writes is not the active cluster if DNS shows its successor', () => {
   const read = { there: away, isDark: true, written: at('served'), isReplaced: true };
   expect(clusterInUse(read as never)).toMatchObject({ region: away, condition: 'unseen' });
 });
@@ -100,7 +100,7 @@ test.each([
   expect(adviceOf({ cache: withSpare, inUse, clusters, reported })).toMatch(new RegExp(words));
 });
 
-test('in an outage, a cluster counts as it is now, and not as the last check saw it', () => {
+test("in an outage, a cluster's current state is used instead of the result of the last check", () => {
   const findings = ['cluster', 'login'].map((subject) => ({ reason: 'RestoreWouldFail', subject }));
   expect([lastingObstacles({ findings } as never), lastingObstacles(undefined)]).toEqual([[findings[1]], []]);
 });
@@ -109,7 +109,7 @@ test.each([
   [home, 'unknown'],
   [away, 'refuted'],
 ])(
-  'behind a cut link, if clients were last seen in %s, a parameter that names no cluster at home is %s',
+  'during a network partition, if clients were last seen in %s, a parameter that does not point to a home cluster is %s',
   (primaryRegion, verdict) => {
     const { parameter } = aDoubt;
     const sources = {

@@ -6,7 +6,7 @@ import { ago, denied, home, manifest as made } from './a-backup.ts';
 
 const parameters = { read: async () => denied };
 
-test('the backup of a cache that lost its data is in doubt, although its keys were not counted', async () => {
+test('the backup of a cache that lost its data is suspect, although its keys were not counted', async () => {
   const sizes: Readonly<Record<string, number>> = { 'catalog-202612220000': 5_000_000, 'catalog-202612230000': 104 };
   const [before = '', name = ''] = Object.keys(sizes);
   const file = (backup: string) => ({ key: `${backup}-0001.rdb`, bytes: sizes[backup], etag: '"1"' });
@@ -57,7 +57,7 @@ test('a backup is as old as its oldest shard', async () => {
 test.each([
   [true, [{ ...made, accepted: true }]],
   [false, []],
-])('a second run of the same minute changes the manifest only to accept it: %s', async (accept, expected) => {
+])('a second run in the same minute changes the manifest only to accept it: %s', async (accept, expected) => {
   const written: unknown[] = [];
   const objects = {
     list: async () => [...made.shards, { key: `${made.backup}.json` }],
@@ -72,7 +72,7 @@ test.each([
   expect(written).toEqual(expected);
 });
 
-test('a run does not fail if another one of the same minute completes the backup between its reads', async () => {
+test('a run does not fail if another run in the same minute completes the backup between its reads', async () => {
   let isComplete = false;
   const objects = {
     list: async () => (isComplete ? [...made.shards, { key: `${made.backup}.json` }] : made.shards),
@@ -99,7 +99,7 @@ test("a backup without its files fails, although the other Region's backup of th
   await expect(write({ state: { backup } } as never)).rejects.toThrow('file 1');
 });
 
-test('a manifest needs the file of each shard, and without a time from ElastiCache it has that of its run', () => {
+test("a manifest requires a file for each shard, and uses the run's time if ElastiCache does not report one", () => {
   const of = (files: unknown) =>
     manifestOf(
       { openedAt: ago(0) } as never,

@@ -20,14 +20,19 @@ const named = (changed: Partial<ApprovalRequest>, rest: Partial<Incident> = {}):
   );
 const waitingRun = { claim: { ...claim, owner: 'another' } };
 
-test('an id names its request to promote, also while another run waits', () => {
+test('an id identifies its promotion request, even while another run is waiting', () => {
   expect([named({}), named({}, waitingRun)]).toEqual([request, request]);
 });
 
 test.each<[string, Partial<ApprovalRequest>, Partial<Incident>, string]>([
-  ['the same run has asked again', { askedAt: instant(now + 1) }, {}, 'not the id of the open request'],
-  ['another run asks', { owner: 'another' }, waitingRun, 'not the id of the open request'],
-  ['nobody asks', {}, { approval: undefined }, 'No run in us-west-2 is currently requesting approval'],
+  ['the same run has requested approval again', { askedAt: instant(now + 1) }, {}, 'not the id of the open request'],
+  ['another run is requesting approval', { owner: 'another' }, waitingRun, 'not the id of the open request'],
+  [
+    'no run is requesting approval',
+    {},
+    { approval: undefined },
+    'No run in us-west-2 is currently requesting approval',
+  ],
   ['it was approved', { usedAt: instant(now) }, {}, 'already been approved'],
   ['it was declined', { declinedAt: instant(now) }, {}, 'already declined'],
   ['it has expired', { expiresAt: instant(now) }, {}, 'expired at'],
@@ -38,11 +43,11 @@ test.each<[string, Partial<ApprovalRequest>, Partial<Incident>, string]>([
     waitingRun,
     'can no longer be answered',
   ],
-])('an answer is refused if %s', (_, changed, rest, words) => {
+])('an answer is rejected if %s', (_, changed, rest, words) => {
   expect(() => named(changed, rest)).toThrow(words);
 });
 
-test('whoever started a run may decline it, and only somebody else may approve it', () => {
+test('the operator who started a run can decline it, but only someone else can approve it', () => {
   const question = { run: { trigger: 'manual', requestedBy: 'ada' }, asked } as const;
   const answers = [{ by: 'ADA' }, { by: 'ada', decline: true }, { by: 'bob' }];
   expect(answers.map((answer) => whyNotSecondPerson(question, answer) === undefined)).toEqual([false, true, true]);
@@ -60,7 +65,7 @@ test('a placeholder is recorded neither as a reason nor as a name', () => {
 
 const line = { datastore, request: '0a1b2c3d', by: 'Ada' };
 
-test('the capitals and blanks of a phone change no answer', () => {
+test('capitals and spaces that a phone inserts do not change an answer', () => {
   const typed = { Datastore: 'Sessions ', 'request ': ' 0A1B2C3D', By: 'Ada ', Decline: 'Yes ' };
   expect(parseAnswer(typed)).toEqual({ ...line, decline: true });
 });
@@ -73,6 +78,6 @@ test.each<[unknown, string]>([
   [{ ...line, decline: 'it is back' }, 'decline: expected true or false'],
   [{ ...line, decline: '' }, 'decline: expected true or false'],
   [{ ...line, Decline: true, decline: false }, 'decline: specified more than once'],
-])('%j is no answer', (input, words) => {
+])('%j is not a valid answer', (input, words) => {
   expect(() => parseAnswer(input)).toThrow(words);
 });

@@ -32,7 +32,7 @@ const request = (parts: Partial<ApprovalRequest> = {}): ApprovalRequest => ({
 });
 const byHand = (requestedBy?: string): Run => aRun({ trigger: 'manual', requestedBy });
 
-test('the question to people names the next epoch, the objections, and each waiver that may lose data', () => {
+test('the approval request includes the next epoch, the objections, and each waiver that may lose data', () => {
   const against = (...guards: Guard[]) => guards.map((guard) => ({ guard, reason: 'r' }));
   const objections = against('LossAboveLimit', 'NotPreferred');
   const decision = { action: 'ask', reason: 'r', objections, waived: against('TargetUnfit', 'DataUnknown') } as const;
@@ -53,7 +53,7 @@ test.each([
   [60_000, justPromotable.target],
   ['unknown', { faults: [] }],
 ] as const)(
-  'the question about a separation names the epoch of the promotion, and a loss of %s',
+  "the approval request for a separation includes the promotion's epoch and a loss of %s",
   (lossBoundMs, target) => {
     const evidence = { ...justPromotable, target: { ...target, faults: [] } };
     expect(separationProposed('sessions', { epoch: { counter: 5, region: west }, evidence })).toEqual({
@@ -68,9 +68,13 @@ test.each([
 const target = { faults: [], lossBoundMs: 60_000 };
 test.each<[lossBoundMs: number | 'unknown', why: string, parts: Partial<Evidence>]>([
   [61_000, 'the loss to expect, and the second that the policy accepts', {}],
-  [91_000, 'the first look that found the primary gone came later', { target: { ...target, recoveryPoint: ago(210) } }],
-  ['unknown', 'no look found the primary gone: it takes writes until it is demoted', { badSince: undefined }],
-])('the question to people allows a loss of %s ms: %s', (lossBoundMs, _, parts) => {
+  [
+    91_000,
+    'the first check that found the primary gone came later',
+    { target: { ...target, recoveryPoint: ago(210) } },
+  ],
+  ['unknown', 'no check found the primary gone: it accepts writes until it is demoted', { badSince: undefined }],
+])('the approval request allows a loss of %s ms: %s', (lossBoundMs, _, parts) => {
   const evidence = { ...justPromotable, ...parts };
   const proposed = separationProposed('sessions', { epoch: { counter: 5, region: west }, evidence });
   expect(withLossMargin(proposed, { lossLimit: 1 })).toEqual({ ...proposed, lossBoundMs });
@@ -85,11 +89,11 @@ interface Facts {
 const unknown = { lossBoundMs: 'unknown' } as const;
 
 test.each<[result: string, what: string, answer: Partial<Approval>, facts?: Facts]>([
-  ['covered', 'the JSON of the page with a name, up to the last millisecond', {}],
+  ['covered', 'the JSON from the page with a name, at the last millisecond', {}],
   ['covered', 'its guards in another order, and a reason', { waives: ['LossAboveLimit', 'NotPreferred'], reason: 'r' }],
-  ['covered', 'less loss than was asked for', {}, { doing: { lossBoundMs: 1 } }],
-  ['covered', 'any loss, where people approved that', unknown, { noted: { asked: { ...asked, ...unknown } } }],
-  ['covered', 'a run by hand, approved by somebody else', {}, { run: byHand('ada') }],
+  ['covered', 'less loss than was requested', {}, { doing: { lossBoundMs: 1 } }],
+  ['covered', 'any loss, where an operator approved that', unknown, { noted: { asked: { ...asked, ...unknown } } }],
+  ['covered', 'a manual run, approved by someone else', {}, { run: byHand('ada') }],
   ['InvalidRequest', 'another epoch', { epoch: 4 }],
   ['InvalidRequest', 'another Region', { target: east }],
   ['InvalidRequest', 'another datastore', { datastore: 'carts' }],
@@ -97,23 +101,23 @@ test.each<[result: string, what: string, answer: Partial<Approval>, facts?: Fact
   ['InvalidRequest', 'another loss', { lossBoundMs: 999_999 }],
   ['InvalidRequest', 'fewer guards', { waives: [] }],
   ['InvalidRequest', 'more guards', { waives: [...asked.waives, 'TooFewConfirmations'] }],
-  ['covered', 'nobody’s name, for an automatic run: clients wait', { approvedBy: 'YOUR NAME' }],
-  ['InvalidRequest', 'nobody’s name, for a run by hand', { approvedBy: 'YOUR NAME' }, { run: byHand('ada') }],
-  ['InvalidRequest', 'nobody’s name, for a separation', { approvedBy: 'YOUR NAME', action: 'separate' }],
+  ['covered', 'no approver name, for an automatic run: clients are waiting', { approvedBy: 'YOUR NAME' }],
+  ['InvalidRequest', 'no approver name, for a manual run', { approvedBy: 'YOUR NAME' }, { run: byHand('ada') }],
+  ['InvalidRequest', 'no approver name, for a separation', { approvedBy: 'YOUR NAME', action: 'separate' }],
   ['InvalidRequest', 'the person who started the run', { approvedBy: ' ADA' }, { run: byHand('ada') }],
-  ['InvalidRequest', 'a run by hand of nobody', {}, { run: byHand() }],
-  ['PlanChanged', 'no request is noted', {}, { noted: 'nothing' }],
-  ['PlanChanged', 'another run asked', {}, { noted: { owner: arnOf('other') } }],
+  ['InvalidRequest', 'an anonymous manual run', {}, { run: byHand() }],
+  ['PlanChanged', 'no request is recorded', {}, { noted: 'nothing' }],
+  ['PlanChanged', 'another run requested approval', {}, { noted: { owner: arnOf('other') } }],
   ['PlanChanged', 'it was declined', {}, { noted: { declinedAt: instant(now) } }],
   ['PlanChanged', 'it was used before', {}, { noted: { usedAt: instant(now) } }],
   ['PlanChanged', 'it expired', {}, { at: now + 1 }],
-  ['PlanChanged', 'the next epoch is another', {}, { doing: { epoch: 6 } }],
+  ['PlanChanged', 'the next epoch is different', {}, { doing: { epoch: 6 } }],
   ['PlanChanged', 'something else is about to be done', {}, { doing: { action: 'separate' } }],
   ['PlanChanged', 'another Region is to be promoted', {}, { doing: { target: east } }],
   ['PlanChanged', 'another datastore is meant', {}, { doing: { datastore: 'carts' } }],
-  ['PlanChanged', 'the loss grew beyond what was asked for', {}, { doing: { lossBoundMs: 61_001 } }],
-  ['PlanChanged', 'the loss is unknown by now', {}, { doing: unknown }],
-])('the answer of people is %s: %s', (result, _, answer, { run = aRun(), noted = {}, doing = {}, at = now } = {}) => {
+  ['PlanChanged', 'the loss grew beyond the requested limit', {}, { doing: { lossBoundMs: 61_001 } }],
+  ['PlanChanged', 'the loss has become unknown', {}, { doing: unknown }],
+])("the operator's answer is %s: %s", (result, _, answer, { run = aRun(), noted = {}, doing = {}, at = now } = {}) => {
   const open = noted === 'nothing' ? undefined : request(noted);
   const cover = () =>
     coveredBy(
@@ -132,18 +136,18 @@ interface Declined {
   readonly noted?: Partial<ApprovalRequest>;
 }
 test.each<[action: string, why: string, facts: Declined]>([
-  ['hold', 'people declined the same a moment ago', {}],
-  ['hold', 'they had as long to answer', { at: now + 899_999 }],
-  ['ask', 'so long ago they are asked again', { at: now + 900_000 }],
-  ['ask', 'less speaks against it by now', { asks: { waives: ['LossAboveLimit'] } }],
-  ['ask', 'more speaks against it by now', { asks: { waives: [...asked.waives, 'DataUnknown'] } }],
+  ['hold', 'an operator declined the same a moment ago', {}],
+  ['hold', 'the decline is as old as the approval period', { at: now + 899_999 }],
+  ['ask', 'the decline is old enough to request approval again', { at: now + 900_000 }],
+  ['ask', 'there are now fewer objections', { asks: { waives: ['LossAboveLimit'] } }],
+  ['ask', 'there are now more objections', { asks: { waives: [...asked.waives, 'DataUnknown'] } }],
   ['ask', 'they declined another action', { asks: { action: 'separate' } }],
   ['ask', 'nobody declined', { noted: { declinedAt: undefined } }],
-  ['ask', 'a person starts a run', { trigger: 'manual' }],
-  ['promote', 'there is no question', { action: 'promote' }],
-  ['wait', 'there is no question yet', { action: 'wait' }],
+  ['ask', 'an operator starts a run', { trigger: 'manual' }],
+  ['promote', 'there is no approval request', { action: 'promote' }],
+  ['wait', 'there is no approval request yet', { action: 'wait' }],
 ])(
-  'after people declined, the decision is %s: %s',
+  'after an operator declined, the decision is %s: %s',
   (expected, _, { action = 'ask', at = now, trigger = 'automatic', ...facts }) => {
     const declined = request({ declinedAt: instant(now), ...facts.noted });
     const before = { request: declined, asks: { ...asked, ...facts.asks }, trigger, seconds: 900, now: new Date(at) };
@@ -193,7 +197,7 @@ test.each<[isOpen: boolean, parts: Partial<ApprovalRequest>]>([
 test.each([
   ['hold', 901],
   ['ask', 899],
-])('after people declined a question of 900 s ago, a run will %s in an outage of %i s', (action, seconds) => {
+])('after a request from 900 s ago was declined, a run will %s in an outage of %i s', (action, seconds) => {
   const before = { request: request({ declinedAt: instant(ago(899)) }), asks: asked, seconds: 900, now: new Date(now) };
   const decision: Decision = { action: 'ask', reason: 'r', objections: [], waived: [] };
   expect(afterDecline(decision, { ...before, trigger: 'automatic', badSince: ago(seconds) }).action).toBe(action);

@@ -33,27 +33,27 @@ test.each<[promoted: boolean, without: string, parts: Partial<Observation>]>([
   [true, 'nothing', {}],
   [true, 'the witness', { witness: new Map() }],
   [true, 'the client alarm', { clientAlarms: [] }],
-  [false, 'the own view', { groups: new Map([[west, failed('unknown')]]) }],
-  [false, 'the own cluster', { member: failed('unknown') }],
+  [false, 'the local view', { groups: new Map([[west, failed('unknown')]]) }],
+  [false, 'the local cluster', { member: failed('unknown') }],
   [false, 'TouchCache', { touch: failed('unknown') }],
-  [false, 'what Probe remembers', { probe: undefined }],
-  [false, 'the switch', { automation: 'unreadable' }],
+  [false, 'the Probe memory', { probe: undefined }],
+  [false, 'the automation switch', { automation: 'unreadable' }],
 ])('a promotion follows the loss of the primary Region: %s, with %s missing', (promoted, _, parts) => {
   expect(actionOf(parts) === 'promote').toBe(promoted);
 });
 
-/** A test write that us-east-1 was asked to make, because there is no path to it. */
+/** A test write that was delegated to us-east-1, because there is no network path to it. */
 const madeThere = (write: Pick<TestWrite, 'reach' | 'wrote'>) => ({
   touch: answered(touchAnswer({ remote: { ...write, delegatedTo: east } })),
   datastore: { ...sessions, network: {} },
 });
 
-test("a write that fails in the primary's own Region is no second confirmation", () => {
+test('a write that fails from within the primary Region is not a second confirmation', () => {
   const evidence = weighed({ ...madeThere({ reach: 'unreachable', wrote: false }), clientAlarms: [] });
   expect(objections(evidence, sessions.policy, now).map(({ guard }) => guard)).toEqual(['TooFewConfirmations']);
 });
 
-test('people decide if a write passes there while clients fail, however much loss the policy accepts', () => {
+test('an operator decides if a write succeeds in the primary Region while clients fail, regardless of the loss limit', () => {
   const passes = madeThere({ reach: 'alive', wrote: true });
   const policy = { ...sessions.policy, lossLimit: 3600 };
   expect(decide(weighed(passes), policy, now)).toMatchObject({ action: 'ask', code: 'LossAboveLimit' });
@@ -68,7 +68,7 @@ test('under approve, a run waits for a second confirmation only if one is config
   expect(actionOf({ ...asking, datastore: { ...silent.datastore, clientAlarms: [] } })).toBe('ask');
 });
 
-test('the evidence says for how long the shard that is behind took no writes', () => {
+test('the evidence shows how long the lagging shard did not accept writes', () => {
   const shards = probeMemory().shards.map((shard) => ({ ...shard, unwritable: { from: ago(50), to: ago(20) } }));
   expect(weighed({ probe: probeMemory({ shards }) })).toMatchObject({
     hasUnwritableShard: true,
@@ -76,7 +76,7 @@ test('the evidence says for how long the shard that is behind took no writes', (
   });
 });
 
-test('a full copy that arrives from the primary stops a promotion, though no heartbeat and no offset moves', () => {
+test('a full sync from the primary blocks a promotion, even though no heartbeat or offset advances', () => {
   const local = { reach: 'alive' as const, shards: [shardLook({ copying: true })] };
   const evidence = weighed({ touch: answered(touchAnswer({ local })) });
   expect(evidence.badSince).toBe(weighed().badSince);
@@ -129,10 +129,10 @@ const modifying = groupView(east, 'modifying');
 
 test.each<[what: string, expected: object, parts: Partial<Observation>, asked?: Partial<AssessmentContext>]>([
   ['when the first reading began', { readFrom: ago(4), readAt: now }, { readFrom: ago(4) }],
-  ['what people ask', { ...byHand, roles: { expected: west } }, {}, { ...byHand, expectedPrimary: west }],
-  ['the published primary beside the requested one', { roles: { published: east } }, {}, { expectedPrimary: west }],
+  ["the operator's request", { ...byHand, roles: { expected: west } }, {}, { ...byHand, expectedPrimary: west }],
+  ['the published primary alongside the requested one', { roles: { published: east } }, {}, { expectedPrimary: west }],
   ['the published primary as the expected one', { roles: { expected: east } }, {}],
-  ['what people noted at the switch', { switchNote: 'by ada' }, { switchNote: 'by ada' }],
+  ["the operator's note on the automation switch", { switchNote: 'by ada' }, { switchNote: 'by ada' }],
   ['what other Regions published', { lastPromotedAt: ago(100), separated: east, unjournaled }, { published }],
   [
     'who acknowledged the last promotion',
@@ -142,9 +142,14 @@ test.each<[what: string, expected: object, parts: Partial<Observation>, asked?: 
   ['the highest epoch, from the journal', { highestEpoch: { counter: 9 } }, { incident }],
   ['the epoch of the DNS record', { highestEpoch: { counter: 8 } }, { recordEpoch: answered(epoch8) }],
   ['the next epoch, above what an unread Region may have taken', { proposedEpoch: { counter: 2, region: west } }, {}],
-  ['since when all is bad', { badSince: ago(50) }, { probe: probeMemory({ lookedAt: ago(30) }) }],
-  ['since when the datastore changes', { change: { status: 'modifying', since: now } }, views(modifying)],
-  ['since when this run saw that change', { change: { since: ago(30) } }, views(modifying), { changeSince: ago(30) }],
+  ['the start of the failed checks', { badSince: ago(50) }, { probe: probeMemory({ lookedAt: ago(30) }) }],
+  ['the start of the change to the datastore', { change: { status: 'modifying', since: now } }, views(modifying)],
+  [
+    'the time at which this run first saw that change',
+    { change: { since: ago(30) } },
+    views(modifying),
+    { changeSince: ago(30) },
+  ],
   ['a change that only the primary sees', { change: { status: 'modifying' } }, views(groupView(east), modifying)],
   ['a change that only the witness sees', { change: { status: 'modifying' } }, witness('modifying')],
 ])('the evidence includes %s', (_, expected, parts, asked = {}) => {
@@ -153,10 +158,10 @@ test.each<[what: string, expected: object, parts: Partial<Observation>, asked?: 
 
 const leaving = groupView(east).members.map((it) => (it.region === west ? { ...it, status: 'disassociating' } : it));
 test.each<[member: string, why: string, parts: Partial<Observation>]>([
-  ['badSince', 'a write passes through the published primary', written],
-  ['badSince', 'Probe looks no more', { probe: probeMemory({ lookedAt: ago(131) }) }],
-  ['change', 'a snapshot excuses nobody', witness('snapshotting')],
-  ['change', 'the witness sees health', witness('available')],
+  ['badSince', 'a write succeeds through the published primary', written],
+  ['badSince', 'Probe has stopped checking', { probe: probeMemory({ lookedAt: ago(131) }) }],
+  ['change', 'a snapshot does not count as a change', witness('snapshotting')],
+  ['change', 'the witness reports a healthy Region', witness('available')],
   ['lastPromotedAt', 'no promotion is published', {}],
   ['preferredUnable', 'this Region itself is the preferred one', views({ ...groupView(east), members: leaving })],
 ])('the evidence has no %s if %s', (member, _, parts) => {
@@ -165,7 +170,7 @@ test.each<[member: string, why: string, parts: Partial<Observation>]>([
 
 const called = (parts: Parameters<typeof intent>[1] = {}) => noted(intent(2, { calledAt: instant(ago(10)), ...parts }));
 test.each<[action: string, what: string, parts: Partial<Observation>]>([
-  ['hold', 'our promotion is under way', called()],
+  ['hold', 'our promotion is in progress', called()],
   [
     'hold',
     'the change was first seen after our call',
@@ -183,11 +188,11 @@ test.each<[action: string, what: string, parts: Partial<Observation>]>([
   ],
   [
     'hold',
-    'our own writes have restarted the series of bad checks',
+    'our own writes have restarted the series of failed checks',
     { ...called(), probe: probeMemory({ badSince: ago(5) }) },
   ],
-  ['hold', 'our switchover is under way', called({ kind: 'switchover' })],
-])('a change that outlasts the grace comes to %s if %s', (action, _, parts) => {
+  ['hold', 'our switchover is in progress', called({ kind: 'switchover' })],
+])('a change that outlasts the grace period results in %s if %s', (action, _, parts) => {
   const evidence = weighed({ ...views(modifying), ...parts }, { changeSince: ago(600) });
   const decision = decide(evidence, sessions.policy, now);
   expect(decision).toMatchObject({ action, code: 'ChangeInProgress' });
@@ -209,15 +214,15 @@ test.each<[action: string, what: string, parts: Partial<Observation>]>([
     { ...overdue(), ...nodes('master'), memory: { ...memory(1), changingSince: ago(5000) } },
   ],
   ['hold', 'a separation may have been called', overdue(separating)],
-  ['ask', 'that separation was refused', overdue({ ...separating, separateRefusedAt: instant(now) })],
+  ['ask', 'that separation was rejected', overdue({ ...separating, separateRefusedAt: instant(now) })],
   ['ask', 'that separation is an hour old', overdue({ separateCalledAt: instant(ago(3600)) })],
-])('if the policy allows a separation, an overdue promotion comes to %s if %s', (action, _, parts) => {
+])('if the policy allows a separation, an overdue promotion results in %s if %s', (action, _, parts) => {
   const evidence = weighed({ ...views(modifying), ...parts }, { changeSince: ago(600) });
   const decision = decide(evidence, { ...sessions.policy, separation: 'approve' }, now);
   expect(decision).toMatchObject({ action, code: 'ChangeInProgress' });
 });
 
-test('the evidence of a switchover names the dark members, and the result of the trial', () => {
+test('the evidence for a switchover includes the unreachable members and the result of the trial', () => {
   expect(assess(primaryLost(), { trigger: 'planned', override: [], trial: { lag: 20 } }).move).toEqual({
     dark: [east],
     lag: 20,

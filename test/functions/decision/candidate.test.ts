@@ -20,7 +20,7 @@ const holding = (...looks: Partial<ShardReading>[]) => {
   return { ...own({ shards: shards(...looks.map(() => 'available')) }), touch };
 };
 
-test('an associated SECONDARY with all shards and with keys is fit for a promotion', () => {
+test('an associated SECONDARY that has all its shards and some keys is eligible for promotion', () => {
   expect(assessCandidate(primaryLost())).toEqual({ faults: [], lossBoundMs: 800, recoveryPoint: ago(60) });
 });
 
@@ -42,23 +42,23 @@ test.each<[fault: string | undefined, what: string, parts: Partial<Observation>]
   ['no Global Datastore', 'it was separated', own({ globalReplicationGroupId: undefined })],
   ['ldgnf-other', 'it belongs to another datastore', own({ globalReplicationGroupId: 'ldgnf-other' })],
   ['deleting', 'a shard is being deleted', own({ shards: shards('deleting') })],
-  [undefined, 'a shard is modifying, and takes writes all the same', own({ shards: shards('modifying') })],
+  [undefined, 'a shard is modifying, and accepts writes anyway', own({ shards: shards('modifying') })],
   [undefined, 'a snapshot of a shard is made', own({ shards: shards('snapshotting') })],
   ['could not be read', 'TouchCache fails', { touch: failed('unknown') }],
   ['could not be read', 'its cache has no address', { touch: answered(touchAnswer({ local: undefined })) }],
   ['1 of 2', 'a shard is not responding', own({ shards: shards('available', 'available') })],
   ['loading', 'a shard is loading', holding({ refusal: 'LOADING' })],
   ['no client keys', "it is empty but for the heartbeats and ElastiCache's key", holding({ keys: 1 }, { keys: 2 })],
-  [undefined, 'one shard holds a key of a user', holding({ keys: 1 }, { keys: 3 })],
-  ['shard 1 contains no keys', 'one shard lacks even ours', holding({}, { keys: 0 })],
-  ['unknown', 'nobody could count the keys of a shard', holding({ keys: 2 }, { keys: undefined })],
+  [undefined, 'one shard contains a user key', holding({ keys: 1 }, { keys: 3 })],
+  ['shard 1 contains no keys', 'one shard does not even contain our keys', holding({}, { keys: 0 })],
+  ['unknown', 'the keys on a shard could not be counted', holding({ keys: 2 }, { keys: undefined })],
 ])('a target has the fault "%s" where %s', (fault, _, parts) => {
   expect(assessCandidate(primaryLost(parts)).faults).toEqual(fault ? [expect.stringContaining(fault)] : []);
 });
 
 const beats = (count: number, keys: number) => shardLook({ keys, heartbeat: { count, writtenAt: ago(1) } });
 test.each<[lost: boolean, what: string, shards: ShardReading[]]>([
-  [false, 'its keys expired, and the heartbeat counts on', [beats(500, 1)]],
+  [false, 'its keys expired, and the heartbeat count continues', [beats(500, 1)]],
   [true, 'its heartbeat counts from one, as on a node that came back empty', [beats(3, 1)]],
   [true, 'one shard of two came back empty', [beats(500, 9), shardLook({ keys: 0, heartbeat: undefined })]],
   [false, 'the number of its keys cannot be read', [shardLook({ keys: undefined, heartbeat: undefined })]],
@@ -71,7 +71,7 @@ test.each([
   [true, 2, false],
   [false, 2, true],
   [true, 1, true],
-])('a target is empty: %s, with %i keys, if the timestamp of ElastiCache is absent: %s', (isEmpty, keys, isAbsent) => {
+])('a target is empty: %s, with %i keys, if the ElastiCache timestamp is absent: %s', (isEmpty, keys, isAbsent) => {
   const shards = [shardLook({ keys, ...(isAbsent && { lacksTimestamp: true }) })];
   const { faultCodes } = assessCandidate(
     primaryLost({ touch: answered(touchAnswer({ local: { reach: 'alive', shards } })) }),
@@ -79,7 +79,7 @@ test.each([
   expect(faultCodes).toEqual(isEmpty ? ['NoKeys'] : undefined);
 });
 
-test('the target carries when Reconcile last got an answer from the API of the primary', () => {
+test("the target includes the time at which Reconcile last got a response from the primary Region's API", () => {
   const remembered = { ...memory(1), primaryApiSeenAt: ago(5) };
   expect(assessCandidate(primaryLost({ memory: remembered })).primaryApiSeenAt).toBe(ago(5));
 });

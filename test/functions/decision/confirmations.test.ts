@@ -30,26 +30,26 @@ const controlled = networked({ control: { host: 'control.example.internal', port
 
 test.each<[verdict: string, why: string, parts: Partial<Observation>, more?: object]>([
   ['down', 'the published primary is not responding, and everything else does', {}],
-  ['down', 'it is not responding, and nobody says why', remote({ reach: 'unreachable' })],
-  ['up', 'a write passed', remote({ wrote: true })],
+  ['down', 'it is not responding, and no reason is given', remote({ reach: 'unreachable' })],
+  ['up', 'a write succeeded', remote({ wrote: true })],
   [
     'up',
-    'it refuses the write: alive',
+    'it rejects the write: alive',
     remote({ refusal: 'READONLY' }),
     { code: 'WritesRefused', refusal: 'READONLY' },
   ],
-  ['up', 'it refuses our login', remote({ refusal: 'NOAUTH' }), { code: 'LoginRefused' }],
+  ['up', 'it rejects our credentials', remote({ refusal: 'NOAUTH' }), { code: 'LoginRefused' }],
   ['down', 'its host does not exist', remote({ reach: 'unreachable', code: 'NoSuchHost' }), { code: 'NoSuchHost' }],
-  ['up', 'it answers', remote({})],
-  ['unknown', 'the answer says nothing', remote({ reach: 'unknown' })],
+  ['up', 'it responds', remote({})],
+  ['unknown', 'the response is inconclusive', remote({ reach: 'unknown' })],
   ['unknown', 'no primary is published in this Region', touched({ remote: undefined })],
   ['unknown', 'this network has no path to others', networked({ reachesOthers: false })],
   ['unknown', 'only delegated writes have passed', { probe: probeMemory({ wasDelegated: true }) }],
-  ['up', 'a delegated write passed', delegated({ wrote: true }), { isDelegated: true }],
-  ['up', 'it is refused', delegated({ refusal: 'OOM' }), { isDelegated: true, code: 'WritesRefused', refusal: 'OOM' }],
+  ['up', 'a delegated write succeeded', delegated({ wrote: true }), { isDelegated: true }],
+  ['up', 'it is rejected', delegated({ refusal: 'OOM' }), { isDelegated: true, code: 'WritesRefused', refusal: 'OOM' }],
   ['unknown', 'it reaches no cache', delegated(silent), { isDelegated: true, code: 'FailsThere' }],
   ['unknown', 'it never did', { ...delegated(silent), ...reached(2 * day) }, { isDelegated: true }],
-  ['unknown', 'the Region of the primary is silent', delegated({ reach: 'unknown' }), { isDelegated: true }],
+  ['unknown', 'the Region of the primary is not responding', delegated({ reach: 'unknown' }), { isDelegated: true }],
   ['unknown', 'this Region has no network', { datastore: { ...sessions, network: {} } }],
   ['unknown', 'TouchCache fails', { touch: failed('dark') }],
   ['unknown', 'Probe remembers nothing', { probe: undefined }],
@@ -58,9 +58,13 @@ test.each<[verdict: string, why: string, parts: Partial<Observation>, more?: obj
   ['unknown', 'it was reached more than a day ago', reached(day + 0.001)],
   ['down', 'it was reached within a day before it became bad', reached(4 * day, 3 * day)],
   ['unknown', 'it was reached more than a day before it became bad', reached(4 * day + 0.001, 3 * day)],
-  ['unknown', 'the self-test fails: its cache is silent', touched({ local: { reach: 'unreachable', shards: [] } })],
+  [
+    'unknown',
+    'the self-test fails: its cache is not responding',
+    touched({ local: { reach: 'unreachable', shards: [] } }),
+  ],
   ['unknown', 'the self-test fails: there is no cache here', touched({ local: undefined })],
-  ['unknown', 'the self-test fails: the control is silent', { ...touched({ control: silent }), ...controlled }],
+  ['unknown', 'the self-test fails: the control is not responding', { ...touched({ control: silent }), ...controlled }],
   ['unknown', 'the self-test fails: the control target was not asked', controlled],
   ['down', 'the self-test passes', { ...touched({ control: { reach: 'alive' } }), ...controlled }],
 ])('a write to the published primary gives the verdict %s: %s', (verdict, _, parts, more = {}) => {
@@ -80,16 +84,16 @@ const asked = (
 const says = (api: 'alive' | 'dark' | 'unknown') => ({ witness: new Map([[east, answered(witnessAnswer({ api }))]]) });
 
 test.each<[verdict: string, why: string, parts: Partial<Observation>, primary?: string | undefined]>([
-  ['down', 'dark from here and from the witness', {}],
-  ['up', 'it answers here', asked(answered(groupView(east)))],
-  ['up', 'it refuses here: alive', asked(failed('refused'))],
-  ['up', 'it answers the witness', says('alive')],
+  ['down', 'unreachable from here and from the witness', {}],
+  ['up', 'it responds here', asked(answered(groupView(east)))],
+  ['up', 'it rejects here: alive', asked(failed('refused'))],
+  ['up', 'it responds to the witness', says('alive')],
   ['unknown', 'the witness cannot tell', says('unknown')],
   ['unknown', 'there is no witness', { witness: new Map() }],
   ['unknown', 'the witness fails', { witness: new Map([[east, failed('unknown')]]) }],
-  ['unknown', 'the answer here says nothing', asked(failed('unknown'))],
-  ['unknown', "the self-test fails: this Region's own API is dark", asked(failed('dark'), failed('dark'))],
-  ['unknown', 'the self-test fails: its own API was not asked', { groups: new Map([[east, failed('dark')]]) }],
+  ['unknown', 'the local response is inconclusive', asked(failed('unknown'))],
+  ['unknown', "the self-test fails: this Region's own API is unreachable", asked(failed('dark'), failed('dark'))],
+  ['unknown', 'the self-test fails: the local API was not asked', { groups: new Map([[east, failed('dark')]]) }],
   ['unknown', 'this Region is the primary', {}, west],
   ['unknown', 'there is no primary', {}, 'none'],
 ])("the primary Region's API is %s: %s", (verdict, _, parts, primary = east) => {
@@ -110,7 +114,7 @@ const view = (...clientAlarms: Observation['clientAlarms'][number][]) =>
 test.each<[verdict: string, why: string, seen: AlarmView | ReturnType<typeof composite> | undefined]>([
   ['down', 'ALARM over fresh data that breach', alarm()],
   ['up', 'a forced ALARM over data that do not breach', alarm({ breaches: false })],
-  ['unknown', 'ALARM by a band of anomaly detection, which nobody can read back', alarm({ breaches: 'unknown' })],
+  ['unknown', 'ALARM from an anomaly detection band, which cannot be verified', alarm({ breaches: 'unknown' })],
   ['unknown', 'a forced ALARM without data', alarm({ recent: [] })],
   ['down', 'data of three minutes', aged(180)],
   ['unknown', 'older data', aged(180.001)],
@@ -141,13 +145,13 @@ const dark = seenIn(failed('dark'));
 test.each([
   ['one that is down is enough', 'down', false, [down.here, fine.there]],
   ['the one from outside counts', 'down', true, [down.here, down.there]],
-  ['one that answers counts before one that does not', 'up', true, [dark.here, fine.there]],
-  ['a missing one says nothing', 'unknown', false, []],
-] as const)('of several client alarms, %s', (_, verdict, isOutside, alarms) => {
+  ['one that responds counts before one that does not', 'up', true, [dark.here, fine.there]],
+  ['a missing one is inconclusive', 'unknown', false, []],
+] as const)('with several client alarms, %s', (_, verdict, isOutside, alarms) => {
   expect(view(...alarms)).toMatchObject({ verdict, outside: isOutside });
 });
 
-test('a primary that takes the write on some shards only counts as refusing writes', () => {
+test('a primary that accepts the write on only some shards counts as rejecting writes', () => {
   expect(assessTestWrite(primaryLost(remote({ detail: 'shard 1 is lost' }))).code).toBe('WritesRefused');
 });
 
@@ -156,7 +160,7 @@ test('without a network path and a published primary, the test write confirms no
   expect(assessTestWrite(primaryLost(parts)).verdict).toBe('unknown');
 });
 
-test('without a witness, a dark API confirms nothing', () => {
+test('without a witness, an unreachable API confirms nothing', () => {
   const alone = primaryLost({ hasWitness: false, witness: new Map() });
   expect(assessPrimaryApi(alone, east)).toMatchObject({ verdict: 'unknown', code: 'DarkHere' });
 });

@@ -17,11 +17,16 @@ const alsoDown = (by: 'clientView' | 'ownReach') => ({
 const longAgo = { faults: [], lossBoundMs: 500, recoveryPoint: ago(421) };
 
 test.each<[what: string, evidence: Evidence, boundMs: number | undefined, isOverestimate?: true]>([
-  ['ends with the first bad check', unwatched(undefined), 1000],
-  ['ignores an answer of the API before the outage', unwatched(ago(121)), 1000],
-  ['lasts until the pass after the last answer of the API', unwatched(ago(120)), 121_000, true],
-  ['ignores the API beside a client alarm', unwatched(ago(120), alsoDown('clientView')), 1000],
-  ['does not end at a failed write, which may be a cut link', unwatched(ago(120), alsoDown('ownReach')), 121_000, true],
+  ['ends with the first failed check', unwatched(undefined), 1000],
+  ['ignores a response of the API before the outage', unwatched(ago(121)), 1000],
+  ['lasts until the pass after the last response of the API', unwatched(ago(120)), 121_000, true],
+  ['ignores the API alongside a client alarm', unwatched(ago(120), alsoDown('clientView')), 1000],
+  [
+    'does not end at a failed write, which may be a network partition',
+    unwatched(ago(120), alsoDown('ownReach')),
+    121_000,
+    true,
+  ],
   ['is unknown after five minutes without a check', unwatched(undefined, { target: longAgo }), undefined],
 ])('the reported loss %s', (...[, evidence, boundMs, isOverestimate]) => {
   expect(expectedLoss(evidence)).toEqual({ boundMs, isOverestimate, recoveryPoint: evidence.target.recoveryPoint });

@@ -13,16 +13,22 @@ const { roles } = justPromotable;
 const down = (...by: Evidence['confirmations'][number]['by'][]) => by.map((each) => confirmation(each, 'down'));
 const onlyHere = [...down('ownReach'), confirmation('clientView', 'down', false)];
 const changing = (seconds: number) => ({ change: { status: 'modifying', since: ago(seconds) } });
-/** One minute after `persistence` the run stops waiting for missing evidence. It waits two minutes for data to stop. */
+/**
+ * One minute after `persistence`, the run stops waiting for missing evidence. It waits two minutes for data to stop
+ * arriving.
+ */
 const minuteOn = { badSince: ago(180) };
 const arriving = { dataArriving: { verdict: 'arriving', detail: 'it moves' }, badSince: ago(240) } as const;
 const unread = { dataArriving: { verdict: 'unknown', detail: 'not read' }, ...minuteOn } as const;
 const unfit = { target: { faults: ['it is loading'], lossBoundMs: 1 }, ...minuteOn };
 
-/** People requested a switchover. */
+/** An operator requested a switchover. */
 const planned = { trigger: 'planned' } as const;
 
-/** Each row has one fact beyond its limit: the resulting action, the guard, and what people must read in the reason. */
+/**
+ * Each row has one fact beyond its limit, with the resulting action, the guard, and the text that the reason must
+ * contain.
+ */
 const rules: readonly (readonly [action: Decision['action'], guard: Guard, told: string, facts: Partial<Evidence>])[] =
   [
     ['hold', 'AutomationOff', 'observe (by ada)', { automation: 'observe', switchNote: 'by ada' }],
@@ -59,7 +65,7 @@ const rules: readonly (readonly [action: Decision['action'], guard: Guard, told:
   ];
 
 test.each(rules)(
-  'an automatic run comes to %s for %s, because "%s", whatever the override',
+  'an automatic run results in %s for %s, because "%s", whatever the override',
   (action, guard, told, facts) => {
     const decision = judge(facts);
     expect(decision).toMatchObject({
@@ -75,7 +81,7 @@ test.each(rules)(
 
 const automaticOnly: readonly Guard[] = ['AutomationOff', 'CoolingDown', 'NotPreferred'];
 test.each(rules.filter(([, guard]) => !automaticOnly.includes(guard)))(
-  'a manual run needs a waiver where an automatic run comes to %s for %s (%s)',
+  'a manual run needs a waiver where an automatic run results in %s for %s (%s)',
   (action, guard, _, facts) => {
     const asked = { ...facts, trigger: 'manual' } as const;
     expect(judge(asked).action).toBe(action === 'wait' ? 'wait' : 'hold');
@@ -88,42 +94,53 @@ test.each(rules.filter(([, guard]) => !automaticOnly.includes(guard)))(
 );
 
 test.each<[action: string, why: string, facts: Partial<Evidence>]>([
-  ['promote', 'every fact is just on its limit', {}],
+  ['promote', 'every fact is exactly at its limit', {}],
   ['promote', 'there was no promotion before', { lastPromotedAt: undefined }],
-  ['promote', 'a person acknowledged the last promotion', { lastPromotedAt: ago(10), acknowledgement: { by: 'ada' } }],
-  ['promote', 'no primary is expected', { roles: { ...roles, expected: undefined } }],
-  ['promote', 'a person asks, though it is switched off', { trigger: 'manual', automation: 'off' }],
-  ['promote', 'a person asks, within the cooldown', { trigger: 'manual', lastPromotedAt: ago(10) }],
-  ['promote', 'a person asks, in a Region that is not preferred', { trigger: 'manual', preferred: east }],
   [
     'promote',
-    'it is moved on purpose, and a mark of its primary came here',
+    'an operator acknowledged the last promotion',
+    { lastPromotedAt: ago(10), acknowledgement: { by: 'ada' } },
+  ],
+  ['promote', 'no primary is expected', { roles: { ...roles, expected: undefined } }],
+  ['promote', 'an operator starts the run, although automation is off', { trigger: 'manual', automation: 'off' }],
+  ['promote', 'an operator starts the run during the cooldown', { trigger: 'manual', lastPromotedAt: ago(10) }],
+  ['promote', 'an operator starts the run in a Region that is not preferred', { trigger: 'manual', preferred: east }],
+  [
+    'promote',
+    "the move is planned, and the primary's mark has replicated",
     { ...planned, move: { dark: [], lag: 300 } },
   ],
-  ['hold', 'it is moved on purpose, and nothing shows that its primary serves', { ...planned, move: { dark: [] } }],
+  [
+    'hold',
+    'the move is planned, and nothing shows that the primary is serving clients',
+    { ...planned, move: { dark: [] } },
+  ],
   ['hold', 'a hold wins over a wait', { automation: 'off', badSince: ago(1) }],
-  ['wait', 'a wait wins over a question', { badSince: ago(119), change: changing(999).change }],
-  ['ask', 'the policy asks people', { automation: 'approve' }],
-  ['ask', 'the policy asks people, and data is unknown', { automation: 'approve', ...unread }],
+  ['wait', 'a wait wins over an approval request', { badSince: ago(119), change: changing(999).change }],
+  ['ask', 'the policy requests approval', { automation: 'approve' }],
+  ['ask', 'the policy requests approval, and data is unknown', { automation: 'approve', ...unread }],
   [
     'ask',
-    'the policy asks people, and too few sources confirm the outage',
+    'the policy requests approval, and too few sources confirm the outage',
     { automation: 'approve', confirmations: [], ...minuteOn },
   ],
-  ['hold', 'the policy asks people, and data arrives', { automation: 'approve', ...arriving }],
-  ['hold', 'the policy asks people, within the cooldown', { automation: 'approve', lastPromotedAt: ago(10) }],
+  ['hold', 'the policy requests approval, and data arrives', { automation: 'approve', ...arriving }],
+  ['hold', 'the policy requests approval, within the cooldown', { automation: 'approve', lastPromotedAt: ago(10) }],
 ])('the decision is %s: %s', (action, _, facts) => {
   expect(judge(facts).action).toBe(action);
 });
 
 test.each<[what: string, facts: Partial<Evidence>]>([
   ['a cache that loads', unfit],
-  ['data that nobody can judge', unread],
+  ['data that cannot be evaluated', unread],
   ['confirmations that are missing', { confirmations: [], ...minuteOn }],
-])('for one minute after the persistence, an automatic run waits for %s, but a manual run holds', (_, facts) => {
-  const young = { ...facts, badSince: ago(179.999) };
-  expect([judge(young).action, judge({ ...young, trigger: 'manual' }).action]).toEqual(['wait', 'hold']);
-});
+])(
+  'for one minute after the persistence period, an automatic run waits for %s, but a manual run is held',
+  (_, facts) => {
+    const young = { ...facts, badSince: ago(179.999) };
+    expect([judge(young).action, judge({ ...young, trigger: 'manual' }).action]).toEqual(['wait', 'hold']);
+  },
+);
 
 test('a decision lists every objection, in the order of the guards', () => {
   const { objections } = judge({
@@ -145,19 +162,19 @@ test('a decision lists every objection, in the order of the guards', () => {
 type Roles = Partial<Evidence['roles']>;
 test.each<[action: string, against: Guard[], why: string, roles: Roles, facts?: Partial<Evidence>]>([
   ['adopt', [], 'all agree', {}],
-  ['adopt', [], 'only the published record names another', { expected: east }],
+  ['adopt', [], 'only the published record points to another', { expected: east }],
   ['adopt', [], 'it is the separated Region, rebuilt', {}, { separated: west }],
   ['hold', ['Separated'], 'another Region is separated', {}, { separated: east }],
   ['hold', ['RolesUnclear'], 'another Region disagrees', { disagree: ['x'] }],
   ['hold', ['RolesUnclear'], 'there are two primaries', { primary: undefined }],
-  ['hold', ['UnexpectedPrimary'], 'the request names another primary', { requested: east }],
+  ['hold', ['UnexpectedPrimary'], 'the request specifies another primary', { requested: east }],
   ['hold', ['JournalBehind'], 'its journal was lost', {}, { unjournaled: { counter: 7, region: west } }],
   ['hold', ['TargetUnfit'], 'its cache is down', {}, { target: { faults: ['it is down'], faultCodes: ['CacheDown'] } }],
   ['wait', ['ChangeInProgress'], 'another Region may be taking over', {}, changing(179.999)],
   ['hold', ['ChangeInProgress'], 'a change does not end', {}, changing(180)],
-  ['hold', ['Separated', 'RolesUnclear'], 'two things speak against it', { disagree: ['x'] }, { separated: east }],
+  ['hold', ['Separated', 'RolesUnclear'], 'there are two objections', { disagree: ['x'] }, { separated: east }],
 ])(
-  'in a Region that is PRIMARY already, a manual run comes to %s, with the objections %j: %s',
+  'in a Region that is PRIMARY already, a manual run results in %s, with the objections %j: %s',
   (action, against, _, parts, facts = {}) => {
     const primary = { ...facts, roles: { primary: west, here: 'PRIMARY' as const, disagree: [], ...parts } };
     const decision = judge({ ...primary, trigger: 'manual' });
@@ -166,7 +183,7 @@ test.each<[action: string, against: Guard[], why: string, roles: Roles, facts?: 
       action: 'adopt',
       objections: [],
     });
-    // An automatic run holds here, because `Reconcile` publishes the primary.
+    // An automatic run is held in this case, because `Reconcile` publishes the primary.
     expect(judge({ ...primary, override: against })).toMatchObject({ action: 'hold', waived: [] });
   },
 );
@@ -175,16 +192,20 @@ const stays = { obstacle: 'r', isAllowed: false };
 const healthy = { ...planned, badSince: undefined, dataArriving: { verdict: 'arriving', detail: 'd' } } as const;
 test.each<[against: Guard[], what: string, facts: Partial<Evidence>]>([
   [[], 'the primary is healthy', {}],
-  [[], 'the trial write arrived after a bad check', { badSince: ago(5), move: { dark: [], lag: 20 } }],
+  [[], 'the trial write arrived after a failed check', { badSince: ago(5), move: { dark: [], lag: 20 } }],
   [['OutageInProgress'], 'no data arrives', { dataArriving: justPromotable.dataArriving }],
-  [['OutageInProgress'], 'the primary is dark', { move: { dark: [outside, east], lag: 20 } }],
-  [['OutageInProgress'], 'another member is dark', { move: { dark: [outside], lag: 20 } }],
+  [['OutageInProgress'], 'the primary is unreachable', { move: { dark: [outside, east], lag: 20 } }],
+  [['OutageInProgress'], 'another member is unreachable', { move: { dark: [outside], lag: 20 } }],
   [['LagTooHigh'], 'the trial write is late', { move: { dark: [], lag: 'late' } }],
   [['CacheFull'], 'the cache is full', { move: { dark: [], obstacle: { guard: 'CacheFull', reason: 'r' } } }],
   [['TargetUnfit'], 'DNS could not follow', { move: { dark: [], dns: stays } }],
   [[], 'DNS may stay', { move: { dark: [], dns: { ...stays, isAllowed: true } } }],
   [['LagTooHigh', 'TargetUnfit'], 'DNS is not the only cause', { move: { dark: [], lag: 'late', dns: stays } }],
-  [['LagTooHigh'], 'only DNS is allowed for', { move: { dark: [], lag: 'late', dns: { ...stays, isAllowed: true } } }],
+  [
+    ['LagTooHigh'],
+    'the request allows only stale DNS',
+    { move: { dark: [], lag: 'late', dns: { ...stays, isAllowed: true } } },
+  ],
   [['AlreadyPrimary'], 'this Region is the primary', { automation: 'off', roles: { ...roles, here: 'PRIMARY' } }],
 ])('a switchover is held by %j if %s', (against, _, facts) => {
   const decision = judge({ ...healthy, ...facts });

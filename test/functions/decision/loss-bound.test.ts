@@ -13,8 +13,8 @@ import { intent, noted } from '../../support/standing.ts';
 
 const written = answered(touchAnswer({ remote: { reach: 'alive', wrote: true } }));
 /**
- * The seconds since the heartbeat of each shard last moved, and since the primary was last reached. Every look since
- * then was bad.
+ * The seconds since each shard's heartbeat last advanced, and since the primary was last reached. Every check since
+ * then has failed.
  */
 const beaten = (movedAgo: readonly (number | undefined)[], reachedAgo?: number): Partial<ProbeMemory> => ({
   shards: movedAgo.map((at, index) => ({
@@ -25,7 +25,7 @@ const beaten = (movedAgo: readonly (number | undefined)[], reachedAgo?: number):
   badSince: ago(Math.min(600, reachedAgo ?? 600, ...movedAgo.flatMap((at) => at ?? []))),
 });
 
-/** Shard 1 took no test write from its last heartbeat until a minute ago. Shard 0 took all of them. */
+/** Shard 1 did not accept any test write from its last heartbeat until a minute ago. Shard 0 accepted all of them. */
 const withDeadShard = (otherMovedAgo: number): Partial<ProbeMemory> => ({
   ...beaten([], 1860),
   badSince: ago(55),
@@ -35,7 +35,7 @@ const withDeadShard = (otherMovedAgo: number): Partial<ProbeMemory> => ({
   ],
 });
 
-/** The data of an alarm, newest first: when a period began, and whether it breached. */
+/** An alarm's datapoints, latest first: the start of each period, and whether it breached. */
 const points = (...all: readonly (readonly [secondsAgo: number, breaches?: boolean])[]): AlarmPoint[] =>
   all.map(([seconds, breaches]) => ({
     at: new Date(ago(seconds)),
@@ -56,14 +56,14 @@ test.each<[bound: number | undefined, why: string, probe: Partial<ProbeMemory> |
     [800, 'the primary was reached for as long as an outage may look like it', beaten([80], 60)],
     [20_801, 'it was reached for longer: replication broke first', beaten([80.001], 60)],
     [1_800_800, 'one of the shards stopped half an hour before', beaten([60, 1860], 60)],
-    [800, 'that shard took no test write in that time', withDeadShard(60)],
-    [605_800, 'it took none, but the other shard served without replication', withDeadShard(660)],
-    [600_800, 'the primary takes a write by now', beaten([600], 600), { touch: written }],
+    [800, 'that shard did not accept a test write in that time', withDeadShard(60)],
+    [605_800, 'it accepted none, but the other shard served clients without replication', withDeadShard(660)],
+    [600_800, 'the primary accepts a write by now', beaten([600], 600), { touch: written }],
     [800, 'the primary was never reached from here', beaten([60])],
-    [130_800, 'nobody looked for two minutes, and then it was gone', { ...beaten([130]), badSince: ago(0) }],
+    [130_800, 'no check ran for two minutes, and then it was gone', { ...beaten([130]), badSince: ago(0) }],
     [
       800,
-      'nobody looked for ten minutes, and clients have failed for all that time',
+      'no check ran for ten minutes, and clients have failed throughout',
       { ...beaten([600]), badSince: ago(0) },
       { clientAlarms: [seen(named(points([10, true], [300, true], [590, true], [650, false])))] },
     ],
@@ -91,8 +91,8 @@ test.each<[bound: number | undefined, why: string, probe: Partial<ProbeMemory> |
 
 test.each([
   [true, 'this Region made no checks', 600],
-  [false, 'the primary took test writes', 10],
-])('that ten minutes of loss are only assumed is %s if %s in that time', (isAssumed, _, reachedAgo) => {
+  [false, 'the primary accepted test writes', 10],
+])('ten minutes of loss count as only assumed: %s, if %s during that time', (isAssumed, _, reachedAgo) => {
   const probe = probeMemory({ ...beaten([600], reachedAgo), badSince: ago(0) });
   const target = { ...assessCandidate(primaryLost({ clientAlarms: [], probe })), recoveryPoint: ago(600) };
   const evidence = { ...justPromotable, badSince: ago(0), target };
@@ -109,10 +109,10 @@ test.each<[point: number | undefined, why: string, written: readonly (number | u
   [ago(60), 'what was written before the last heartbeat has arrived', [ago(60)]],
   [ago(90), 'the shard that is furthest behind counts', [ago(60), ago(90)]],
   [now, 'a heartbeat of this very moment', [now]],
-  [undefined, 'a heartbeat of the future tells nothing', [ago(60), now + 1]],
-  [undefined, 'one of the shards holds no heartbeat', [ago(60), undefined]],
+  [undefined, 'a heartbeat from the future is ignored', [ago(60), now + 1]],
+  [undefined, 'one of the shards has no heartbeat', [ago(60), undefined]],
   [undefined, 'one of the shards did not respond', [ago(60)], 2],
-  [undefined, 'a shard that nobody counted yet holds no heartbeat', [ago(60), undefined], 1],
+  [undefined, 'a shard that has not been counted yet has no heartbeat', [ago(60), undefined], 1],
   [undefined, 'there is no shard', [], 0],
 ])('the recovery point is %s: %s', (point, _, written, count = written.length) => {
   const shards = written.map((at, index) =>
@@ -127,7 +127,7 @@ test.each<[point: number | undefined, why: string, written: readonly (number | u
 
 const odd = points([10, true], [20, false], [490, true], [500, false]);
 const unsure = named(points([10, true], [20, false], [490], [500, false]), { breaches: 'unknown' });
-/** Clients were served until this many seconds ago, and have failed since. */
+/** Clients could write until this many seconds ago, and have been failing since. */
 const until = (seconds: number) =>
   points([10, true], [seconds - 10, true], [seconds, false], [seconds + 10, false], [900, false]);
 const ok = { state: 'OK' } as const;
@@ -135,8 +135,8 @@ const composite = (state: AlarmView['state']) => named([], { state, kind: 'compo
 
 test.each<[verdict: 'down' | 'up', served: number | undefined, what: string, alarms: readonly ClientAlarm[]]>([
   ['down', 40, 'until the first breach', [seen(named(until(40)))]],
-  ['down', 500, 'a fine minute within an outage is one in which nobody wrote', [seen(named(odd))]],
-  ['down', 500, 'a period that nobody can judge ends what is known', [seen(unsure)]],
+  ['down', 500, 'a healthy minute within an outage had no writes', [seen(named(odd))]],
+  ['down', 500, 'a period that cannot be evaluated ends the known range', [seen(unsure)]],
   ['down', 40, 'of two alarms the later one counts', [seen(named(until(90))), seen(named(until(40)))]],
   ['down', 40, 'of a composite, its children', [seen(composite('ALARM'), [named(until(40)), named(until(20), ok)])]],
   ['down', undefined, 'it has breached ever since', [seen(named(points([10, true], [500, true], [700, false])))]],
@@ -153,7 +153,8 @@ test.each<[verdict: 'down' | 'up', served: number | undefined, what: string, ala
 });
 
 /**
- * Data stopped 600 s ago, when this network also lost its path to the primary. A loss of more than 60 s needs approval.
+ * Data stopped arriving 600 s ago, when this network also lost its path to the primary. A loss of more than 60 s
+ * requires approval.
  */
 const lossBy = (alarm: AlarmView | undefined, { persistence = 20, reachedAgo = 600 } = {}) => {
   const datastore = { ...sessions, policy: { ...sessions.policy, persistence, lossLimit: 60 } };
@@ -167,7 +168,7 @@ test.each<
   [bound: number, grows: boolean, why: string, alarm: AlarmView | undefined, facts?: Parameters<typeof lossBy>[1]]
 >([
   [800, false, 'nobody saw clients', undefined],
-  [570_800, false, 'clients were served for nine and a half minutes more', named(until(30))],
+  [570_800, false, 'clients were able to write for nine and a half minutes more', named(until(30))],
   [60_801, false, 'they were served for longer than may be lost', named(until(539.999))],
   [800, false, 'clients may notice an outage as late as that', named(until(540))],
   [
@@ -177,7 +178,7 @@ test.each<
     named(until(480)),
     { persistence: 120 },
   ],
-  [310_800, false, 'a quiet minute within the outage changes nothing, or each yes would be void', named(quiet)],
+  [310_800, false, 'a quiet minute within the outage changes nothing, or every approval would be void', named(quiet)],
   [310_800, false, 'three quiet minutes in a row change nothing', named(night)],
   [310_800, false, 'a later quiet minute changes nothing', named([...points([1, true], [2, false]), ...quiet])],
   [800, false, 'an alarm that is OK may still move', named(points([10, true], [360, false]), ok)],
@@ -203,29 +204,33 @@ const target = { lossBoundMs: 27, recoveryPoint: ago(70.027) };
 test.each<
   [told: number | undefined, why: string, views: Partial<Record<By, Verdict>>, facts?: object, badSince?: number]
 >([
-  [10_027, 'until the first look that found the primary gone', { ownReach: 'down', primaryApi: 'down' }],
-  [undefined, 'its Region answers somebody: it may serve', { ownReach: 'down', primaryApi: 'up' }],
+  [10_027, 'until the first check that found the primary gone', { ownReach: 'down', primaryApi: 'down' }],
+  [
+    undefined,
+    'its Region responds to an observer, so it may be serving clients',
+    { ownReach: 'down', primaryApi: 'up' },
+  ],
   [undefined, 'it is reached again', { ownReach: 'up', clientView: 'unknown' }],
-  [10_027, 'its Region answers, and clients fail', { primaryApi: 'up', clientView: 'down' }],
-  [10_027, 'an alarm that has not moved says little', { ...gone, clientView: 'up' }],
-  [undefined, 'only a test write fails: the link may be cut', { ownReach: 'down' }],
+  [10_027, 'its Region responds, and clients fail', { primaryApi: 'up', clientView: 'down' }],
+  [10_027, 'an alarm that has not changed state is weak evidence', { ...gone, clientView: 'up' }],
+  [undefined, 'only a test write fails: there may be a network partition', { ownReach: 'down' }],
   [undefined, 'nothing confirms the outage', {}],
-  [4027, 'the shard that is behind took no writes for 6 s', gone, { unwritableMs: 6000 }],
-  [25_027, 'no test write was tried for 15 s after that look', gone, { untestedMs: 15_000 }],
+  [4027, 'the shard that is behind did not accept writes for 6 s', gone, { unwritableMs: 6000 }],
+  [25_027, 'no test write was tried for 15 s after that check', gone, { untestedMs: 15_000 }],
   [300_000, 'it was seen to serve for longer', gone, { lossBoundMs: 300_000 }],
-  [undefined, 'nobody knows what has arrived', gone, { recoveryPoint: undefined }],
+  [undefined, 'it is unknown what has replicated', gone, { recoveryPoint: undefined }],
   [27, 'by its own clock, which is ahead, it was gone before', gone, { recoveryPoint: ago(50) }],
-  [undefined, 'clients are served by this very look', gone, { lossGrows: true }],
+  [undefined, 'clients can write according to this check', gone, { lossGrows: true }],
   [undefined, 'its cache has lost its keys', gone, { faults: ['shard 1 is empty'], faultCodes: ['NoKeys'] }],
   [undefined, 'the bound is unknown', gone, { lossBoundMs: undefined }],
-  [undefined, 'no look found it gone: it takes writes until it is demoted', gone, {}, 0],
-])('people are told that %s ms may be lost: %s', (told, _, views, facts = {}, badSince = ago(60)) => {
+  [undefined, 'no check found it gone: it accepts writes until it is demoted', gone, {}, 0],
+])('the reported possible loss is %s ms: %s', (told, _, views, facts = {}, badSince = ago(60)) => {
   const confirmations = Object.entries(views).map(([by, verdict]) => confirmation(by as By, verdict));
   const evidence = { confirmations, target: { faults: [], ...target, ...facts }, badSince: badSince || undefined };
   expect(reportedLoss(evidence)).toBe(told);
 });
 
-test('no time counts as free of writes while a shard shows no heartbeat', () => {
+test('no period counts as free of writes while a shard has no heartbeat', () => {
   const local = { reach: 'alive' as const, shards: [shardLook({ heartbeat: undefined })] };
   expect(unwritableMs(primaryLost({ touch: answered(touchAnswer({ local })) }))).toBe(0);
 });
@@ -248,7 +253,7 @@ test.each([
 test.each<[isKnown: boolean, what: string, beatAt: number]>([
   [true, 'was written after this Region had written its last one', ago(61)],
   [false, 'is the last one that this Region wrote as the primary', ago(60)],
-])('that the loss is known is %s if the heartbeat here %s', (isKnown, _, beatAt) => {
+])('the loss is known: %s, if the local heartbeat %s', (isKnown, _, beatAt) => {
   const probe = probeMemory({ shards: probeMemory().shards.map((shard) => ({ ...shard, beatAt })) });
   const { recoveryPoint: point, lossBoundMs } = assessCandidate(primaryLost({ probe }));
   expect([point !== undefined, lossBoundMs !== undefined]).toEqual([isKnown, isKnown]);
@@ -258,7 +263,7 @@ test.each<[isKnown: boolean, what: string, publishedAt: number]>([
   [false, 'was written by the run that published this Region', ago(61)],
   [true, 'arrived long after that run', ago(600)],
   [true, 'arrived before that run', ago(59)],
-])('that the loss is known is %s if the heartbeat here %s', (isKnown, _, publishedAt) => {
+])('the loss is known: %s, if the local heartbeat %s', (isKnown, _, publishedAt) => {
   const observation = primaryLost(noted(intent(2, { publishedAt: new Date(publishedAt).toISOString() })));
   expect(assessCandidate(observation).recoveryPoint !== undefined).toBe(isKnown);
 });

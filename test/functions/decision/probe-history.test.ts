@@ -8,7 +8,7 @@ import { answered, probeMemory, shardLook, touchAnswer } from '../../support/rea
 import { ago, east, now } from '../../support/sessions.ts';
 
 const memory = { shard: '0', heartbeatCount: 7, stream: 'a', position: 100 };
-/** What `Probe` remembers after a look at `now`. It looks every 10 s. */
+/** Returns the `Probe` memory after a check at `now`. Checks run every 10 s. */
 const look = (
   answer: TouchAnswer | undefined,
   { before = probeMemory(), role = 'SECONDARY' }: { before?: ProbeMemory; role?: ProbeMemory['role'] } = {},
@@ -21,7 +21,7 @@ const beaten = { heartbeatCount: 8, heartbeatMovedAt: now };
 const bad = touchAnswer();
 const passed = touchAnswer({ remote: { reach: 'alive', wrote: true } });
 
-test('the first look remembers values, but no movement', () => {
+test('the first check remembers values, but no movement', () => {
   const first = { datastore: 'sessions', role: 'SECONDARY', at: now, intervalMs: 10_000 } as const;
   const remembered = { datastore: 'sessions', lookedAt: now, role: 'SECONDARY' };
   const shards = [{ ...memory, heartbeatStream: 'a', keys: 3, readAt: now }];
@@ -31,34 +31,44 @@ test('the first look remembers values, but no movement', () => {
 
 const stopped = { badSince: ago(50), stoppedSince: ago(300) };
 const fresh = { badSince: undefined, stoppedSince: undefined };
-/** This Region's cache was last read before the series of bad looks began. */
+/** This Region's cache was last read before the series of failed checks began. */
 const unread = { shards: [{ ...memory, readAt: ago(51) }] };
 type Row = readonly [badSince?: number, stoppedSince?: number];
 const answering = touchAnswer({ remote: { reach: 'alive', wrote: false } });
 const unsure = touchAnswer({ local: { reach: 'unknown', shards: [shardLook()] } });
 const empty = touchAnswer({ local: { reach: 'alive', shards: [] } });
 test.each<[what: string, answer: TouchAnswer | undefined, row: Row, before?: Partial<ProbeMemory>]>([
-  ['the first bad look begins the row and the stop', bad, [now, now], fresh],
-  ['the next bad looks keep the beginning', bad, [ago(50), ago(300)]],
-  ['a primary that answers and does not accept writes changes nothing', answering, [ago(50), ago(300)]],
-  ['looks that are an interval and two minutes apart are one row', bad, [ago(50), ago(300)], { lookedAt: ago(130) }],
-  ['after a longer gap the row begins anew, and the stop does not', bad, [now, ago(300)], { lookedAt: ago(130.001) }],
-  ['a look that failed changes nothing', undefined, [ago(50), ago(300)]],
+  ['the first failed check starts the series and the stop', bad, [now, now], fresh],
+  ['later failed checks keep the start time', bad, [ago(50), ago(300)]],
+  ['a primary that responds and does not accept writes changes nothing', answering, [ago(50), ago(300)]],
+  [
+    'checks that are one interval plus two minutes apart belong to one series',
+    bad,
+    [ago(50), ago(300)],
+    { lookedAt: ago(130) },
+  ],
+  ['after a longer gap the series restarts, but the stop does not', bad, [now, ago(300)], { lookedAt: ago(130.001) }],
+  ['a check that failed changes nothing', undefined, [ago(50), ago(300)]],
   ['a cache that is not alive changes nothing', unsure, [ago(50), ago(300)]],
-  ['a look without shards changes nothing', empty, [ago(50), ago(300)]],
-  ['bad looks begin nothing if the primary was not asked', { ...unsure, remote: undefined }, [], fresh],
-  ['bad looks begin the row if the primary was reached before and is not now', unsure, [now, now], fresh],
-  ['a heartbeat that may have come before the row does not end it', shards(beat(1)), [ago(50), ago(300)], unread],
+  ['a check without shards changes nothing', empty, [ago(50), ago(300)]],
+  ['failed checks start nothing if the primary was not checked', { ...unsure, remote: undefined }, [], fresh],
+  [
+    'failed checks start the series if the primary was reached before but is now unreachable',
+    unsure,
+    [now, now],
+    fresh,
+  ],
+  ['a heartbeat that may predate the series does not end it', shards(beat(1)), [ago(50), ago(300)], unread],
   ['a heartbeat that moved ends both', shards(beat(1)), []],
   ['an offset that moved ends both', shards(offset('a', 101)), []],
-  ['a write that the primary took ends the row', passed, []],
-  ['a shard that nobody knew ends the row', shards({}, { shard: '1' }), []],
-])('since when looks have been bad: %s', (_, answer, [badSince, stoppedSince], before = {}) => {
+  ['a write that the primary accepted ends the series', passed, []],
+  ['a new shard ends the series', shards({}, { shard: '1' }), []],
+])('the start of the series of failed checks: %s', (_, answer, [badSince, stoppedSince], before = {}) => {
   const found = look(answer, { before: probeMemory({ ...stopped, ...before }) });
   expect([found.badSince, found.stoppedSince]).toEqual([badSince, stoppedSince]);
 });
 
-test('a PRIMARY Region has no bad looks, and a Region of unknown role keeps what it knew', () => {
+test('a PRIMARY Region has no failed checks, and a Region with an unknown role keeps its previous state', () => {
   const before = probeMemory(stopped);
   expect(look(bad, { before, role: 'PRIMARY' })).not.toHaveProperty('stoppedSince');
   expect(look(bad, { before, role: 'unknown' })).toMatchObject(stopped);
@@ -77,13 +87,13 @@ test.each([
   ],
   ['a smaller offset, as no movement', shardLook(offset('a', 90)), { position: 90, readAt: now }],
   ['nothing of what could not be read', shardLook({ heartbeat: undefined, offset: undefined }), {}],
-])('Probe remembers of a shard %s', (_, shard, parts) => {
+])('for each shard, Probe stores %s', (_, shard, parts) => {
   const [before] = probeMemory().shards;
   const heartbeatStream = shard.heartbeat && shard.offset?.stream;
   expect(look(shards(shard)).shards).toEqual([{ ...before, heartbeatStream, ...parts }]);
 });
 
-test('a look without an answer keeps the memory, and a successful write sets the time of the last contact', () => {
+test('a check without a response keeps the memory, and a successful write updates the time of the last contact', () => {
   expect(look(undefined).shards).toEqual(probeMemory().shards);
   expect([look(undefined).primaryReachedAt, look(passed).primaryReachedAt]).toEqual([ago(60), now]);
 });
@@ -97,13 +107,13 @@ test('the delay is measured when a heartbeat arrives, on the slowest shard, and 
 
 /** Heartbeats arrived until the last look at `lookedAt`. Then a heartbeat arrives that is 60 s old. */
 test.each<[delay: number, what: string, parts: Partial<ProbeMemory>, movedAt?: number | 'never']>([
-  [800, 'one run of Probe was lost: the delay of before', {}],
-  [60_000, 'a look came as late as it may: the whole age', { lookedAt: ago(20) }],
-  [800, 'a look came later', { lookedAt: ago(20.001) }],
+  [800, 'one run of Probe was lost: the previous delay', {}],
+  [60_000, 'a check came as late as it may: the whole age', { lookedAt: ago(20) }],
+  [800, 'a check came later', { lookedAt: ago(20.001) }],
   [800, 'one run, and no more, was lost', { lookedAt: ago(80) }],
   [60_000, 'more than one run was lost', { lookedAt: ago(80.001) }],
   [60_000, 'no delay was ever measured', { lastDelayMs: undefined }],
-  [60_000, 'the delay of before was longer than its age', { lastDelayMs: 70_000 }],
+  [60_000, 'the previous delay was longer than its age', { lastDelayMs: 70_000 }],
   [800, 'others came until a lost run before the pause', {}, ago(141)],
   [60_000, 'others had stopped before', {}, ago(141.001)],
   [60_000, 'none had come before', {}, 'never'],
@@ -117,8 +127,8 @@ test.each<[delay: number, what: string, parts: Partial<ProbeMemory>, movedAt?: n
 
 test.each([
   [30_000, 'was found gone half a minute after it was written', { badSince: ago(30) }],
-  [25_000, 'last took a write 15 s after it, and may have for an interval more', {}],
-])('a heartbeat that arrived between two looks has a delay of %d ms if the primary %s', (delay, _, parts) => {
+  [25_000, 'last accepted a write 15 s after it, and may have for an interval more', {}],
+])('a heartbeat that arrived between two checks has a delay of %d ms if the primary %s', (delay, _, parts) => {
   const unseen = { primaryReachedAt: ago(45), badSince: undefined, shards: [{ ...memory, readAt: ago(100) }] };
   const before = probeMemory({ ...unseen, ...parts });
   expect(look(shards(beat(60_000)), { before }).lastDelayMs).toBe(delay);
@@ -128,14 +138,16 @@ test.each<[ms: number | undefined, what: string, parts: Partial<ProbeMemory>]>([
   [600_000, 'no check ran', {}],
   [undefined, 'checks ran', { lookedAt: ago(10), shards: [memory] }],
   [undefined, 'test writes reached the primary', { primaryReachedAt: ago(10) }],
-])('of the delay of an old heartbeat, %s ms are assumed if %s meanwhile', (ms, _, parts) => {
+])("%s ms of an old heartbeat's delay are assumed if %s in the meantime", (ms, _, parts) => {
   const paused = { lookedAt: ago(600), primaryReachedAt: ago(600), shards: [{ ...memory, readAt: ago(600) }] };
   const before = probeMemory({ ...paused, badSince: undefined, ...parts });
   const found = look(shards(beat(660_000)), { before });
   expect([found.assumedDelayMs, look(undefined, { before: found }).assumedDelayMs]).toEqual([ms, ms]);
 });
 
-/** When a look read the cache, and when it ended. A look that waits for a dark primary ends 5 s later. */
+/**
+ * The times at which a check read the cache and ended. A check that waits for an unreachable primary ends 5 s later.
+ */
 interface Seen {
   readonly readAt: number;
   readonly endedAt: number;
@@ -147,7 +159,7 @@ const looksOf = (intervalMs: number, lost: number, slow: readonly number[]): rea
   });
 
 /**
- * What `Probe` remembers if each heartbeat is written 1 ms after a look, and the primary is lost after the fifth
+ * Returns the `Probe` memory if each heartbeat is written 1 ms after a check and the primary is lost after the fifth
  * heartbeat.
  */
 const afterLoss = (intervalMs: number, looks: readonly Seen[], lastLagMs = 0): ProbeMemory | undefined =>
@@ -181,14 +193,14 @@ test.each([0, 10_000, 59_000, 61_000, 119_000, 179_000])(
   },
 );
 
-test('`role:master` means a writable node, unless heartbeats arrive in that very stream while its Region is SECONDARY', () => {
+test('`role:master` means a writable node, unless heartbeats arrive in the same stream while its Region is SECONDARY', () => {
   const fed = shards({ role: 'master', ...beat(0), ...offset('a', 200) });
   const copy = look(fed);
   expect(copy.shards[0]).toMatchObject({ copiedAsMaster: 'a' });
   expect(copy.shards[0]?.isWritable).toBeUndefined();
-  // A promotion begins another stream.
+  // A promotion starts a new replication stream.
   expect(look(shards({ role: 'master', ...offset('b', 300) }), { before: copy }).shards[0]?.isWritable).toBe(true);
-  // A deposed primary reads the last heartbeat that it wrote itself.
+  // A replaced primary reads the last heartbeat that it wrote itself.
   expect(look(fed, { before: probeMemory({ role: 'PRIMARY' }) }).shards[0]?.isWritable).toBe(true);
   expect(look(shards({ role: 'slave' }), { before: copy }).shards[0]?.copiedAsMaster).toBeUndefined();
 });
@@ -199,9 +211,9 @@ test.each<[what: string, answer: TouchAnswer, after: object | undefined, before?
   ['grows with each failed write', failedOn('0'), series(600, 0)],
   ['stays if no shard was reached', bad, series(600, 10)],
   ['ends if the shard may have taken the write', failedOn('1'), undefined],
-  ['begins anew if a heartbeat arrived', { ...failedOn('0'), local: shards(beat(0)).local }, series(0, 0)],
-  ['begins anew after a pause', failedOn('0'), series(0, 0), series(600, 131)],
-])('the time in which a shard took no write %s', (_, answer, after, unwritable = series(600, 10)) => {
+  ['begins again if a heartbeat arrived', { ...failedOn('0'), local: shards(beat(0)).local }, series(0, 0)],
+  ['begins again after a pause', failedOn('0'), series(0, 0), series(600, 131)],
+])('the time in which a shard did not accept writes %s', (_, answer, after, unwritable = series(600, 10)) => {
   const before = probeMemory({ shards: [{ ...memory, unwritable }] });
   expect(look(answer, { before }).shards[0]?.unwritable).toEqual(after);
 });
@@ -210,7 +222,7 @@ test.each([
   ['has few keys left', { keys: 1 }, now],
   ['restarted, and was filled again', { offset: { stream: 'b', position: 1 } }, now],
   ['evicted only the heartbeat', {}, undefined],
-])('a shard whose heartbeat begins again, and that %s', (_, parts, emptiedAt) => {
+])('a shard whose heartbeat count restarts and that %s', (_, parts, emptiedAt) => {
   const reading = shardLook({ heartbeat: { writtenAt: now, count: 1 }, ...parts });
   const answer = touchAnswer({ local: { reach: 'alive', shards: [reading] } });
   expect(look(answer).shards[0]?.emptiedAt).toBe(emptiedAt);
@@ -220,14 +232,14 @@ const primaryNode = { heartbeatStream: 'b', isWritable: true };
 test.each<[what: string, before: object, loss: object]>([
   ['a flush, if the primary kept its stream', primaryNode, { flushedAt: now }],
   ['a restart, if the check before saw the new stream', { ...primaryNode, heartbeatStream: 'a' }, { emptiedAt: now }],
-  ['in doubt on a secondary', { heartbeatStream: 'b' }, { flushedAt: now, emptiedAt: now }],
-  ['in doubt after an upgrade', { isWritable: true }, { emptiedAt: now }],
+  ['uncertain on a secondary', { heartbeatStream: 'b' }, { flushedAt: now, emptiedAt: now }],
+  ['uncertain after an upgrade', { isWritable: true }, { emptiedAt: now }],
   [
     'a restart right after a flush',
     { heartbeatStream: 'a', heartbeatCount: 1, flushedAt: ago(20) },
     { flushedAt: ago(20), emptiedAt: now },
   ],
-])('a heartbeat that begins again is %s', (_, known, loss) => {
+])('a restarted heartbeat count is %s', (_, known, loss) => {
   const before = probeMemory({ shards: [{ ...memory, stream: 'b', ...known }] });
   const again = shards({ heartbeat: { writtenAt: now, count: 1 }, keys: 1, offset: { stream: 'b', position: 1 } });
   const { emptiedAt, flushedAt } = look(again, { before }).shards[0] ?? {};
@@ -243,29 +255,29 @@ test('a check that cannot count the keys of a secondary is blind', () => {
   expect(blindness('SECONDARY', answered(shards({ keys: undefined })))).toBeDefined();
 });
 
-test('a check of a primary that refuses the heartbeat is blind, unless the cache is full', () => {
+test('a check of a primary that rejects the heartbeat is blind, unless the cache is full', () => {
   expect(blindness('PRIMARY', answered(shards({ beat: false, refusal: 'NOPERM' })))).toBeDefined();
   expect(blindness('PRIMARY', answered(shards({ beat: false, refusal: 'OOM' })))).toBeUndefined();
 });
 
-test('a heartbeat that began again shows a loss of keys, even if they were not counted', () => {
+test('a restarted heartbeat count indicates lost keys, even if they were not counted', () => {
   const again = shards({ heartbeat: { writtenAt: now, count: 1 }, keys: undefined });
   expect(look(again).shards[0]?.emptiedAt).toBe(now);
 });
 
-test('what clients write to an old primary is no data of the new one, until a heartbeat arrives', () => {
+test('client writes to an old primary do not count as data from the new primary until a heartbeat arrives', () => {
   const replaced = look(undefined, { before: probeMemory({ role: 'PRIMARY' }), role: 'unknown' });
   const written = look(shards({ role: 'master', ...offset('a', 9000) }), { before: replaced });
   expect(written).toMatchObject({ badSince: ago(50), shards: [{ wasPrimary: true, offsetMovedAt: ago(60) }] });
   const fed = shards({ role: 'master', ...beat(0), ...offset('a', 9100) });
   expect(look(fed, { before: written }).shards[0]).not.toHaveProperty('wasPrimary');
-  // After a check that did not read the node, that heartbeat may be its own last one.
+  // If the previous check did not read the node, the heartbeat may be the last one that the node wrote itself.
   expect(look(fed, { before: { ...replaced, role: 'SECONDARY' } }).shards[0]).toHaveProperty('wasPrimary');
   expect(look(shards({}), { before: written }).shards[0]).not.toHaveProperty('wasPrimary');
   expect(look(undefined, { before: written, role: 'PRIMARY' }).shards[0]).not.toHaveProperty('wasPrimary');
 });
 
-test('a primary that refuses every connection is a finding, and one that refuses our login blinds the check', () => {
+test('a primary that refuses every connection is a finding, and one that rejects our credentials makes the check blind', () => {
   const refusing = (refusal: string) =>
     answered({ seenAt: 0, local: { reach: 'alive' as const, refusal, shards: [] } });
   expect(blindness('PRIMARY', refusing('MAXCLIENTS'))).toBeUndefined();

@@ -17,7 +17,7 @@ test.each<[action: 'hold' | 'wait', guard: Guard, code: ErrorCode | undefined]>(
   },
 );
 
-test('a person who declines cannot give a code', () => {
+test('an operator who declines cannot supply a code', () => {
   const Cause = '[NoLongerNeeded] I think';
   expect(parseCause({ Error: 'ApprovalDeclined', Cause })).toEqual({ message: Cause });
 });

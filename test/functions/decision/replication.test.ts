@@ -14,13 +14,16 @@ const memory = (parts: Partial<ShardMemory> = {}): ShardMemory => ({ shard: '0',
 const local = (...shards: Partial<ShardReading>[]) => ({
   touch: answered(touchAnswer({ local: { reach: 'alive', shards: shards.map((parts) => shardLook(parts)) } })),
 });
-/** One shard as it is read now, and as `Probe` remembers it. Nothing has moved for 60 s, and the limit is 20 s. */
+/**
+ * Builds one shard's current reading and its state in the `Probe` memory. Nothing has advanced for 60 s, and the limit
+ * is 20 s.
+ */
 const shard = (look: Partial<ShardReading>, before: Partial<ShardMemory> = {}): Partial<Observation> => ({
   ...local(look),
   probe: probeMemory({ shards: [memory(before)] }),
 });
 const at = (position: number, stream = 'a') => ({ offset: { stream, position } });
-/** Heartbeat and offset last moved this many seconds ago. */
+/** The heartbeat and the offset last advanced this many seconds ago. */
 const moved = (seconds: number, parts: Partial<ProbeMemory> = {}): Partial<Observation> => ({
   probe: probeMemory({ ...parts, shards: [memory({ heartbeatMovedAt: ago(seconds), offsetMovedAt: ago(seconds) })] }),
 });
@@ -36,10 +39,10 @@ test.each<[verdict: string, why: string, parts: Partial<Observation>]>([
   ['arriving', 'something moved within the window', moved(20)],
   ['arriving', 'only the offset moved', shard({}, { offsetMovedAt: ago(20) })],
   ['arriving', 'only the heartbeat ever moved', shard({}, { heartbeatMovedAt: ago(5), offsetMovedAt: undefined })],
-  ['arriving', 'the heartbeat moves at this look', shard({ heartbeat: { writtenAt: ago(1), count: 8 } })],
+  ['arriving', 'the heartbeat moves at this check', shard({ heartbeat: { writtenAt: ago(1), count: 8 } })],
   ['arriving', 'the offset moves, and heartbeats stopped', shard(at(101), { heartbeatMovedAt: ago(3 * day) })],
-  ['arriving', 'a replica that hears its primary got a timestamp', shard(at(153))],
-  ['stopped', 'a replica that hears nothing grew by timestamps', shard({ ...at(100 + 10 * 53), silent: true }, read)],
+  ['arriving', 'a replica that is connected to its primary got a timestamp', shard(at(153))],
+  ['stopped', 'a disconnected replica grew by timestamps', shard({ ...at(100 + 10 * 53), silent: true }, read)],
   ['stopped', 'a master grew by timestamps and a ping', shard({ ...at(100 + 10 * 53 + 14), role: 'master' }, read)],
   ['arriving', 'a master grew by a write as well', shard({ ...at(100 + 10 * 53 + 27), role: 'master' }, read)],
   ['arriving', 'a master grew faster than timestamps come', shard({ ...at(100 + 20 * 53), role: 'master' }, read)],
@@ -50,16 +53,16 @@ test.each<[verdict: string, why: string, parts: Partial<Observation>]>([
   ['unknown', 'the offset cannot be read', noOffset],
   ['unknown', 'nothing ever moved', shard({}, { heartbeatMovedAt: undefined, offsetMovedAt: undefined })],
   ['unknown', 'the shard is new', shard({ shard: '7' })],
-  ['unknown', 'Probe has not looked yet', { probe: undefined }],
+  ['unknown', 'Probe has not run a check yet', { probe: undefined }],
   ['unknown', 'TouchCache fails', { touch: failed('unknown') }],
-  ['unknown', 'no shard answers', local()],
+  ['unknown', 'no shard responds', local()],
   ['stopped', 'it moved within a day', moved(day, { badSince: undefined })],
   ['unknown', 'it moved more than a day ago', moved(day + 0.001, { badSince: undefined })],
   ['stopped', 'it moved within a day before it became bad', moved(4 * day, { badSince: ago(3 * day) })],
   ['unknown', 'it moved more than a day before it became bad', moved(4 * day + 0.001, { badSince: ago(3 * day) })],
   [
     'stopped',
-    'it moved within a day, then a look failed',
+    'it moved within a day, then a check failed',
     moved(4 * day, { badSince: undefined, stoppedSince: ago(3 * day) }),
   ],
   [
@@ -67,7 +70,7 @@ test.each<[verdict: string, why: string, parts: Partial<Observation>]>([
     'it moved within a day, and Probe is dead',
     moved(4 * day, { badSince: ago(3 * day), lookedAt: ago(131) }),
   ],
-  ['stopped', 'both shards stand still', two({})],
+  ['stopped', 'neither shard advances', two({})],
   ['arriving', 'one of two shards moves', two(at(101))],
   ['unknown', 'one of two shards cannot be read', two({ heartbeat: undefined })],
   ['arriving', 'the offset is unknown, and the replication lag is low', { ...noOffset, replicationLag: answered(4.9) }],
@@ -95,6 +98,6 @@ test('an outage in which data was never seen to arrive only has to last for the 
   expect(missingMs({ ...justPromotable, dataArriving, badSince: ago(5) }, sessions, now)).toBe(15_000);
 });
 
-test('the series of bad checks needs no primary that was ever reached', () => {
+test('a series of failed checks does not require that the primary was ever reached', () => {
   expect(badSinceOf(primaryLost({ probe: probeMemory({ primaryReachedAt: undefined }) }), undefined)).toBe(ago(50));
 });

@@ -22,14 +22,19 @@ const holds = (rule: (judged: Judged, story: Story) => boolean): void =>
     { seed: Number(process.env.SEED ?? 42), numRuns: Number(process.env.RUNS ?? 400) },
   );
 
-/** A limit in docs/safety.md: without a test write only the API shows the primary, and it is asked once a minute. */
+/**
+ * A limitation listed in docs/safety.md: without a test write, only the API shows the primary's state, and it is called
+ * once a minute.
+ */
 const unseenMs = ({ hasPath, spells }: Story): number =>
   !hasPath && spells.some(({ trouble }) => trouble === 'delegateSilent') ? 60_000 : 0;
 
-test('the loss that people are told is at least the true loss, or unknown', () =>
+test('the reported loss is unknown or at least the true loss', () =>
   holds(({ evidence, trueLossMs }, story) => (reportedLoss(evidence) ?? trueLossMs) + unseenMs(story) >= trueLossMs));
 
-/** What the bound leaves out, because every outage has it: a pause between two checks, and a lost run of heartbeats. */
+/**
+ * The bound excludes the gaps that every outage has: the interval between two checks, and one lost run of heartbeats.
+ */
 const usualGapMs = { fast: 160_000, economy: 360_000 };
 
 // Without a path, an automatic run needs a client alarm, and this world has none.
@@ -39,11 +44,14 @@ test('the bound for automatic runs is unknown, or misses the true loss by no mor
       !hasPath || badSince === undefined || (target.lossBoundMs ?? trueLossMs) + usualGapMs[profile] >= trueLossMs,
   ));
 
-test('the series of bad checks never begins before the last answer of the primary', () =>
+test("the series of failed checks never begins before the primary's last response", () =>
   holds(({ evidence: { badSince }, lastSignAt }) => badSince === undefined || badSince > lastSignAt));
 
-test.each([true, false])('a plain loss is told within two checks of the truth, with a path: %s', (hasPath) => {
-  const { evidence } = play({ profile: 'fast', shards: 2, hasPath, goneAt: 605, spells: [] }).at(-1) as Judged;
-  expect(reportedLoss(evidence)).toBeLessThanOrEqual(23_000);
-  expect(evidence.target.lossBoundMs).toBe(3000);
-});
+test.each([true, false])(
+  'a simple loss is reported to within two checks of the true loss, with a network path: %s',
+  (hasPath) => {
+    const { evidence } = play({ profile: 'fast', shards: 2, hasPath, goneAt: 605, spells: [] }).at(-1) as Judged;
+    expect(reportedLoss(evidence)).toBeLessThanOrEqual(23_000);
+    expect(evidence.target.lossBoundMs).toBe(3000);
+  },
+);

@@ -9,7 +9,7 @@ import { rememberCheck } from '../../../functions/decision/probe-history.ts';
 import { answered, failed, primaryLost, witnessAnswer } from '../../support/readings.ts';
 import { east, groupView, memberView, now, sessions, west } from '../../support/sessions.ts';
 
-/** What may be wrong for a while. `lag` and `shardCutOff` hit the last shard only. */
+/** The temporary faults. `lag` and `shardCutOff` affect only the last shard. */
 export const troubles = [
   'lag',
   'linkBroken',
@@ -27,7 +27,7 @@ export const troubles = [
   'delegateSilent',
 ] as const;
 
-/** Times are seconds. Clients write in every second until the primary Region is lost at `goneAt`. */
+/** Times are in seconds. Clients write every second until the primary Region is lost at `goneAt`. */
 export interface Story {
   readonly profile: Datastore['profile'];
   readonly shards: number;
@@ -40,11 +40,11 @@ export interface Story {
   }[];
 }
 
-/** What a run would find after the loss, beside the truth. Times are in milliseconds. */
+/** A run's assessment after the loss, together with the ground truth. Times are in milliseconds. */
 export interface Judged {
   readonly evidence: Evidence;
   readonly trueLossMs: number;
-  /** When a check last got an answer of the primary. */
+  /** The last time that a check got a response from the primary. */
   readonly lastSignAt: number;
 }
 
@@ -52,7 +52,10 @@ const calmSeconds = 300;
 const outageSeconds = 600;
 const msOf = (second: number): number => now + second * 1000;
 
-/** Plays a story through `Probe` and `Reconcile`, and assesses as a run would after each check that follows the loss. */
+/**
+ * Runs a story through `Probe` and `Reconcile`. After each check that follows the loss, assesses the evidence as a run
+ * would.
+ */
 export const play = ({ profile, shards, hasPath, goneAt, spells }: Story): Judged[] => {
   const network = {
     ...sessions.network,

@@ -25,7 +25,7 @@ const near = new Map(
 // The strides are primes, so that a walk combines every value of each source with every value of every other source.
 const sample = [...near.values(), ...combinations(0, 40_009)];
 
-test('a sample of the truth table is decided as the rules say, and shows every possible decision', () => {
+test('a sample of the truth table is decided according to the rules and covers every possible decision', () => {
   const { wrong, counts } = walk([...near.values(), ...combinations(0, 4001)]);
   expect(wrong).toEqual([]);
   const automatic = ['ask', 'hold', 'promote', 'wait'].map((action) => `automatic ${action}`);
@@ -44,8 +44,8 @@ test('N1 to N3: an automatic promotion needs stopped data, and no other single s
     Object.fromEntries(looks.map((name) => [name, [...new Set(promoted.map((row) => row[name]))].sort()])),
   ).toEqual({
     data: ['stopped'],
-    // If the other two sources confirm the outage, this source may say anything except that writes pass or that the
-    // views differ.
+    // If the other two sources confirm the outage, this source can report anything except that writes succeed or that
+    // the views differ.
     reach: ['contradictory', 'missing', 'refuses', 'stale', 'unreachable'],
     api: ['agrees', 'dark', 'refuses', 'unknown'],
     witness: ['alive', 'contradictory', 'dark', 'missing'],
@@ -91,7 +91,7 @@ test('N3: missing evidence never turns another decision into a promotion', () =>
   expect(turned).toEqual([]);
 });
 
-test('the evidence does not depend on who asks for the run', () => {
+test('the evidence does not depend on who starts the run', () => {
   for (const sources of sample.filter((_, at) => at % 7 === 0)) {
     const { trigger, override, ...seen } = evidenceOf(sources, 'automatic');
     expect([trigger, override]).toEqual(['automatic', []]);

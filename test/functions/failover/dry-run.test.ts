@@ -43,7 +43,7 @@ test.each([
   [{ epoch: { counter: 40, region: east } }, '40 us-east-1', '41 us-west-2'],
   [{ epoch: { counter: 40, region: west } }, '40 us-west-2', '40 us-west-2'],
   [{}, 'no epoch', '2 us-west-2, unless another Region lacks announcePrimary'],
-])('the key that names the primary is planned as it would be written: %j', (announcement, before, after) => {
+])('the key that identifies the primary is planned as it would be written: %j', (announcement, before, after) => {
   const touch = answered({ seenAt: 0, local: { reach: 'alive' as const, shards: [shardLook({ announcement })] } });
   const plan = planCalls(primaryLost({ touch }), atRoute53);
   expect(plan).toContainEqual({ call: 'redis:SET failover:primary in us-west-2', before, after });
@@ -63,7 +63,7 @@ test.each<[call: Call, member: 'before' | 'after', told: string, parts: Partial<
   expect(planned(call, parts)[0]?.[which]).toContain(told);
 });
 
-test('a dry run names what would keep clients at the old address', () => {
+test('a dry run reports anything that would keep clients on the old address', () => {
   const encrypted = { outcome: 'unknown', detail: 'it is a SecureString', garbled: true, isEncrypted: true } as const;
   expect(planned('ssm:', { published: new Map([[west, encrypted]]) })).toMatchObject([
     { before: 'it is a SecureString', after: expect.stringMatching(/^nothing: delete the parameter/) },

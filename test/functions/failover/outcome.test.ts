@@ -24,7 +24,7 @@ const requested = {
   calledAt: instant(now),
   evidenceReadAt: instant(now),
 } as const;
-const check = { done: true, epoch, detail: 'every shard takes writes' };
+const check = { done: true, epoch, detail: 'every shard accepts writes' };
 const done: Partial<RunState> = {
   promotion: requested,
   check,
@@ -38,7 +38,7 @@ const known = { faults: [], lossBoundMs: 800, recoveryPoint: ago(170) };
 test.each<[what: string, parts: Partial<RunState>, expected: object]>([
   ['its time counts from the last sign of data', {}, { outcome: 'lossy', epoch, rtoMs: 150_000, rpoBoundMs: 60_000 }],
   [
-    'its time counts from the first bad look',
+    'its time counts from the first failed check',
     { assessment: assessmentOf({ dataArriving: unseen }) },
     { rtoMs: 120_000 },
   ],
@@ -48,7 +48,7 @@ test.each<[what: string, parts: Partial<RunState>, expected: object]>([
     { rpoBoundMs: 50_000, ...arrived },
   ],
   [
-    'the loss is that of the last check, not that of the question',
+    'the loss comes from the last check, not from the approval request',
     { assessment: assessmentOf({ target: known }), check: { ...check, loss: { boundMs: 200_000 } } },
     { rpoBoundMs: 200_000 },
   ],
@@ -69,7 +69,7 @@ test('an unknown figure is left out, and a run without a promotion reports no lo
   }
 });
 
-test('data that arrived from a primary with a lost shard does not date its outage', () => {
+test('data that arrived from a primary with a lost shard does not determine the start of its outage', () => {
   const refused = { ...confirmation('ownReach', 'up'), code: 'WritesRefused' } as const;
   const times = [confirmation('ownReach', 'up'), refused].map(
     (write) => tell({ ...done, assessment: assessmentOf({ badSince: undefined, confirmations: [write] }) }).rtoMs,
@@ -77,7 +77,7 @@ test('data that arrived from a primary with a lost shard does not date its outag
   expect(times).toEqual([150_000, undefined]);
 });
 
-test('the loss is unknown after a slow promotion, even if the answer to its call was lost', () => {
+test('the loss is unknown after a slow promotion, even if the response to its call was lost', () => {
   const late = instant(ago(360));
   const record = recordOf(west, 2, { promotedAt: late });
   const published: Partial<RunState> = { publication: [{ record, version: 2, nudged: [] }, { outcome: 'already-so' }] };
@@ -96,7 +96,7 @@ test('the outcome of a dry run has the decision, the objections and the planned 
   });
 });
 
-test('the outcome names the waivers, the approvals and the switch', () => {
+test('the outcome includes the waivers, the approvals and the automation switch', () => {
   const yes = { action: 'promote', datastore: 'sessions', target: west, epoch: 2, waives: [], lossBoundMs: 1 } as const;
   const byPeople = {
     trigger: 'manual',
@@ -142,7 +142,7 @@ test.each<[heldBy: string | undefined, told: string, parts: Partial<RunState>]>(
   [undefined, 'nothing was assessed', { run: aRun({ mode: 'dry-run' }) }],
   [undefined, 'nothing was assessed', { check }],
   [undefined, 'nothing was assessed', { verification: done.verification }],
-])('a held run names the guard %s, with the reason "%s"', (heldBy, told, parts) => {
+])('a held run reports the guard %s, with the reason "%s"', (heldBy, told, parts) => {
   const { objections, ...outcome } = tell(parts);
   expect(outcome).toMatchObject({ outcome: 'held', reason: expect.stringContaining(told) });
   expect(outcome.heldBy).toBe(heldBy);
@@ -153,10 +153,18 @@ const named = { override: ['DataUnknown'], requestedBy: 'YOUR NAME' };
 const unread = { verdict: 'unknown', detail: 'not read' } as const;
 test.each<[what: string, facts: Partial<Evidence>, override: object]>([
   ['the primary that it replaces', {}, { expectedPrimary: east }],
-  ['a guard that binds people', { badSince: undefined }, { override: ['NotPersistent'], expectedPrimary: east }],
-  ['no guard that binds only ourselves', { automation: 'off', lastPromotedAt: now }, { expectedPrimary: east }],
+  [
+    'a guard that applies to operators',
+    { badSince: undefined },
+    { override: ['NotPersistent'], expectedPrimary: east },
+  ],
+  [
+    'no guard that applies only to automatic runs',
+    { automation: 'off', lastPromotedAt: now },
+    { expectedPrimary: east },
+  ],
   ['a name, if data may be lost', { dataArriving: unread }, { ...named, expectedPrimary: east }],
-  ['no primary that nobody sees', { roles: { here: 'SECONDARY', disagree: [] } }, { override: ['RolesUnclear'] }],
+  ['no primary if none is known', { roles: { here: 'SECONDARY', disagree: [] } }, { override: ['RolesUnclear'] }],
   ['no other primary than this one', { roles: { ...asPrimary, disagree: ['x'] } }, { override: ['RolesUnclear'] }],
 ])('the suggested override names %s', (_, facts, override) => {
   const reason = expect.any(String);
@@ -217,7 +225,7 @@ test('the suggested override is a valid request that waives exactly the objectio
 const proven = { ...aFence, demotedAt: instant(ago(5)) };
 test.each<[outcome: string, rtoMs: number | undefined, what: string, Fence | undefined, parts?: Partial<RunState>]>([
   ['lossless', 40_000, 'writes were paused until the demotion', proven],
-  ['lossless', 40_000, 'the answer to the call was lost', proven, { promotion: undefined }],
+  ['lossless', 40_000, 'the response to the call was lost', proven, { promotion: undefined }],
   ['lossy', 40_000, 'the demotion was not seen', aFence],
   ['lossy', undefined, 'the pause was broken', { ...proven, broken: 'a node restarted' }],
   ['lossy', 0, 'only the call is known', undefined],
@@ -233,12 +241,12 @@ test('a run that waited and then promoted reports no objections', () => {
   expect(tell({ ...done, assessment: assessmentOf({ badSince: ago(119) }) }).objections).toEqual([]);
 });
 
-test('after a question about separation, the outage ends when the promotion became visible', () => {
+test('after an approval request about separation, the outage ends when the promotion became visible', () => {
   const late = { separationError: { Error: 'States.Timeout' }, check: { ...check, visibleAt: instant(ago(50)) } };
   expect(tell({ ...done, ...late }).rtoMs).toBe(100_000);
 });
 
-test('the wait of a switchover that was published ahead of the API ends with its publication', () => {
+test('the wait in a switchover that was published ahead of the API ends at publication', () => {
   const rtoWith = (last: object) =>
     tell({ ...done, run: aRun({ mode: 'switchover' }), branches: [{}, {}, { ...check, ...last }] }).rtoMs ?? 0;
   const visibleAt = instant(Date.parse(done.verification?.verifiedAt ?? '') - 20_000);
@@ -250,7 +258,7 @@ const anyway = { datastore: 'sessions', mode: 'switchover', allowStaleDns: true,
 test.each<[what: string, facts: Partial<Evidence>, asked: object, override: object | undefined]>([
   ['DNS', {}, {}, anyway],
   ['DNS, with more in its request', {}, { fence: false, reason: 'r' }, { ...anyway, fence: false, reason: 'r' }],
-  ['DNS and the switch', { automation: 'off' }, {}, undefined],
+  ['DNS and the automation switch', { automation: 'off' }, {}, undefined],
   ['its cluster', { move: { dark: [], lag: 20 }, target: { faults: ['empty'] } }, {}, undefined],
 ])('the override of a switchover that is held by %s', (_, facts, asked, override) => {
   const run = aRun({ mode: 'switchover', trigger: 'planned', expectedPrimary: east, ...asked });

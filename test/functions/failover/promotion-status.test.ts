@@ -6,7 +6,7 @@ import { answered, failed, shardLook, touchAnswer } from '../../support/readings
 import { ago, aloneView, east, groupView, instant, memberView, now, outside, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';
 
-/** The answer of `TouchCache` on each shard: whether it took a write. */
+/** Builds a `TouchCache` response that shows whether each shard accepted a write. */
 const wrote = (...all: (boolean | undefined)[]) => {
   const shards = all.map((it, at) => shardLook({ shard: `${at}`, ...(it !== undefined && { wrote: it }) }));
   return { touch: answered(touchAnswer({ local: { reach: 'alive', shards } })) };
@@ -24,11 +24,11 @@ const alone = { member: answered(aloneView(west)), group: failed('refused') };
 const separating = { ...alone, intent: intent(2, { separateCalledAt: instant(now) }) };
 
 test.each<[state: string, what: string, parts: Partial<PromotionObservation>, more?: object]>([
-  ['done', 'this Region is PRIMARY, and every shard took a write', {}],
-  ['done', 'every shard took a write, and the API lags', lagging, { isAhead: true }],
+  ['done', 'this Region is PRIMARY, and every shard accepted a write', {}],
+  ['done', 'every shard accepted a write, and the API lags', lagging, { isAhead: true }],
   [
     'pending',
-    'the API lags, and the promoted node lacks replicas',
+    'the API lags, and the promoted node is missing replicas',
     {
       ...lagging,
       touch: answered(
@@ -37,7 +37,7 @@ test.each<[state: string, what: string, parts: Partial<PromotionObservation>, mo
     },
     { detail: expect.stringContaining('NOREPLICAS') },
   ],
-  ['pending', 'the API lags, and one shard refuses the write', { ...lagging, ...wrote(true, false) }],
+  ['pending', 'the API lags, and one shard rejects the write', { ...lagging, ...wrote(true, false) }],
   [
     'done',
     'this Region is PRIMARY, and the group is modifying',
@@ -53,22 +53,26 @@ test.each<[state: string, what: string, parts: Partial<PromotionObservation>, mo
   ['pending', 'there is no primary', { group: answered({ ...groupView(west), members: [] }) }, { code: 'TakesWrites' }],
   ['pending', "the group's API is not responding", { group: failed('dark') }, { code: 'OwnApiUnread' }],
   ['pending', "the member's API is not responding", { member: failed('unknown') }, { code: 'OwnApiUnread' }],
-  ['pending', 'the shard refuses the write', wrote(false)],
+  ['pending', 'the shard rejects the write', wrote(false)],
   ['pending', 'no write was attempted', wrote(undefined)],
-  ['pending', 'one of two shards refuses', { member: answered(twoShards), ...wrote(true, false) }],
+  ['pending', 'one of two shards rejects', { member: answered(twoShards), ...wrote(true, false) }],
   ['pending', 'one of two shards did not respond', { member: answered(twoShards), ...wrote(true) }],
   ['pending', 'no shard is known', { member: answered({ ...member, shards: [] }), ...wrote() }],
   ['pending', 'TouchCache did not respond', { touch: failed('unknown') }],
   ['elsewhere', 'another was promoted', { group: answered(changed(groupView(east), east, { region: outside })) }],
-  ['elsewhere', 'an adopted Region is no primary', { intent: intent(2, { kind: 'adopt', from: west }), ...asBefore }],
+  [
+    'elsewhere',
+    'an adopted Region is not the primary',
+    { intent: intent(2, { kind: 'adopt', from: west }), ...asBefore },
+  ],
   [
     'pending',
     'the roles were unclear at the call',
     { intent: intent(2, { from: west }), ...asBefore },
     { code: 'TakesWrites' },
   ],
-  ['done', 'separated, as its run called for', separating, { separated: true }],
-  ['pending', 'separated, and a shard refuses the write', { ...separating, ...wrote(false) }],
+  ['done', 'separated, as its run requested', separating, { separated: true }],
+  ['pending', 'separated, and a shard rejects the write', { ...separating, ...wrote(false) }],
   ['pending', 'separated, and not by this run', alone],
 ])('a promotion is %s: %s', (state, _, parts, more = {}) => {
   const look = { intent: intent(2), group: answered(groupView(west)), member: answered(member), ...wrote(true) };
@@ -90,9 +94,13 @@ const elsewhere = { progress: { state: 'elsewhere' as const, detail: 'x' } };
 test.each<[name: string | undefined, what: string, parts: Partial<Waiting>]>([
   [undefined, 'a promotion, a moment ago', {}],
   ['AnotherRegionPromoted', 'another Region is the primary', elsewhere],
-  ['PromotionRefused', 'ElastiCache refused, and all is as before', { state: { promotionError: refused } }],
-  [undefined, 'ElastiCache refused, and something is under way', { state: { promotionError: refused }, ...modifying }],
-  [undefined, 'the answer to the call was lost', { state: { promotionError: lost } }],
+  ['PromotionRefused', 'ElastiCache rejected, and all is as before', { state: { promotionError: refused } }],
+  [
+    undefined,
+    'ElastiCache rejected, and something is in progress',
+    { state: { promotionError: refused }, ...modifying },
+  ],
+  [undefined, 'the response to the call was lost', { state: { promotionError: lost } }],
   [undefined, 'no effect after 90 s', called(90)],
   ['PromotionRefused', 'no effect after more than 90 s', called(91)],
   [undefined, 'modifying at the limit', { ...called(300), ...modifying }],
@@ -102,20 +110,20 @@ test.each<[name: string | undefined, what: string, parts: Partial<Waiting>]>([
   ['PrimaryTakesNoWrites', 'promoted, without writes after the limit', { ...called(301), ...promoted }],
   [
     'SeparationNotCalled',
-    'people declined the separation',
+    'an operator declined the separation',
     { state: { separationError: { Error: 'ApprovalDeclined' } } },
   ],
   [undefined, 'a separation, a moment ago', separated(1)],
   ['AnotherRegionPromoted', 'another Region is the primary by then', { ...separated(1), ...elsewhere }],
   [
     'SeparationRefused',
-    'the separation was refused',
+    'the separation was rejected',
     { ...separated(1), ...modifying, state: { separationError: refused } },
   ],
-  [undefined, 'the answer to the separation call was lost', { ...separated(1), state: { separationError: lost } }],
+  [undefined, 'the response to the separation call was lost', { ...separated(1), state: { separationError: lost } }],
   [
     undefined,
-    'that answer was lost, and the cluster leaves',
+    'that response was lost, and the cluster is leaving',
     { ...separated(1), ...leaving, state: { separationError: refused } },
   ],
   [undefined, 'a separation without effect after 90 s', separated(90)],
@@ -130,7 +138,7 @@ test.each<[name: string | undefined, what: string, parts: Partial<Waiting>]>([
 });
 
 test.each([undefined, { Error: 'ThrottlingException' }])(
-  'a call that is noted as refused ends the wait at once, with the error %j',
+  'a call that is recorded as rejected ends the wait immediately, with the error %j',
   (promotionError) => {
     const waiting = { ...asBefore, state: { promotionError }, intent: intent(2, { refusedAt: instant(now) }) };
     const progress = { state: 'pending', detail: 'd' } as const;

@@ -30,20 +30,24 @@ const answering: RunState = {
 
 test.each<[asked: boolean, where: string, change: Partial<Parameters<typeof mayAskForSeparation>[0]>]>([
   [true, 'the promotion was late', { state: answering }],
-  [true, 'the promotion was refused, and the primary Region is dark', { failure: refused }],
-  [false, 'the promotion was refused, and the primary Region answers', { failure: refused, state: answering }],
-  [false, 'the promotion was refused, and nothing was assessed', { failure: refused, state: { run: aRun() } }],
+  [true, 'the promotion was rejected, and the primary Region is unreachable', { failure: refused }],
+  [false, 'the promotion was rejected, and the primary Region responds', { failure: refused, state: answering }],
+  [false, 'the promotion was rejected, and nothing was assessed', { failure: refused, state: { run: aRun() } }],
   [false, 'the policy does not allow separation', { datastore: sessions }],
   [false, 'another Region was promoted', { failure: new AnotherRegionPromoted('eu-west-1') }],
   [false, 'this Region was only adopted', { intent: intent(2, { kind: 'adopt' }) }],
-  [false, 'people declined it in this run', { state: { ...state, separationError: { Error: 'ApprovalDeclined' } } }],
-  [false, 'every shard takes writes, and only the API is late', { code: 'TakesWrites' }],
+  [
+    false,
+    'an operator declined it in this run',
+    { state: { ...state, separationError: { Error: 'ApprovalDeclined' } } },
+  ],
+  [false, 'every shard accepts writes, and only the API is late', { code: 'TakesWrites' }],
   [false, 'it was called already', { intent: intent(2, { separateCalledAt: instant(now) }) }],
   [false, 'this Region is PRIMARY, and only its writes fail', { group: answered(groupView(west)) }],
   [false, 'its membership is ending', { group: answered(member(west, { status: 'disassociating' })) }],
   [false, 'another cluster here is the member', { group: answered(member(west, { replicationGroupId: 'x' })) }],
   [false, "this Region's API is not responding", { group: failed('dark') }],
-])('people are asked about a separation: %s, if %s', (asked, _, change) => {
+])('approval for a separation is requested: %s, if %s', (asked, _, change) => {
   const open = { failure, state, intent: intent(2), datastore, group: answered(stuck) };
   expect(mayAskForSeparation({ ...open, ...change })).toBe(asked);
 });
@@ -53,7 +57,7 @@ interface Facts {
   readonly evidence?: Partial<Evidence>;
   readonly failure?: string;
 }
-/** The reason why a separation is not called although people approved it. Undefined if it is called. */
+/** Returns the reason why an approved separation is not called, or undefined if it is called. */
 const doubt = ({ observation, evidence, failure }: Facts, override: Guard[] = []): string | undefined =>
   separationDoubt(
     primaryLost({ datastore, ...observation }),
@@ -77,15 +81,15 @@ const promotionAnswers = groups(stuck, answered(stuck));
 test.each<[string, Facts]>([
   ['the primary is lost and the promotion is stuck', {}],
   ['no epoch is readable', { evidence: { highestEpoch: undefined } }],
-  ['the promotion was late, and the old primary Region answers', { observation: promotionAnswers }],
+  ['the promotion was late, and the old primary Region responds', { observation: promotionAnswers }],
   ['the primary was not touched', { observation: { touch: answered(touchAnswer({ remote: undefined })) } }],
 ])('a separation is called if %s', (_, facts) => {
   expect(doubt(facts)).toBeUndefined();
 });
 
 /**
- * N25: any sign of a living primary stops a separation. So does any state of this Region except a SECONDARY that is
- * stuck. No override of the run changes this.
+ * N25: any evidence that the primary is alive blocks a separation, as does any local state other than a stuck
+ * SECONDARY. No override changes this.
  */
 test.each<[what: string, told: string, facts: Facts]>([
   ['the policy forbids it', 'policy', { observation: { datastore: sessions } }],
@@ -104,7 +108,7 @@ test.each<[what: string, told: string, facts: Facts]>([
   ['another Region is PRIMARY', outside, { observation: groups(member(east, { region: outside })) }],
   ['no Region is PRIMARY', 'unclear', { observation: groups(member(east, { role: 'SECONDARY' })) }],
   ['other Regions disagree', 'x sees y', { evidence: { roles: { ...roles, disagree: ['x sees y'] } } }],
-  ['a refused promotion may pass now', 'again', { observation: promotionAnswers, failure: 'PromotionRefused' }],
+  ['a rejected promotion may pass now', 'again', { observation: promotionAnswers, failure: 'PromotionRefused' }],
   ['another secondary has left the group', `${outside} is leaving`, { observation: promotionOfThree }],
   ['data arrives', 'it moves', { evidence: { dataArriving: { verdict: 'arriving', detail: 'it moves' } } }],
 ])('an approved separation is not called if %s', (_, told, facts) => {
@@ -115,7 +119,7 @@ test.each<[what: string, told: string, facts: Facts]>([
 test.each<[Guard, Partial<Evidence>]>([
   ['DataUnknown', { dataArriving: { verdict: 'unknown', detail: 'not read' } }],
   ['TargetUnfit', { target: { faults: ['it is empty'] } }],
-])('%s stops a separation unless people waived it for this run', (guard, evidence) => {
+])('%s stops a separation unless an operator waived it for this run', (guard, evidence) => {
   expect(doubt({ evidence })).toEqual(expect.any(String));
   expect(doubt({ evidence }, [guard])).toBeUndefined();
 });
@@ -123,7 +127,7 @@ test.each<[Guard, Partial<Evidence>]>([
 test.each([
   [true, 'InvalidGlobalReplicationGroupStateFault'],
   [false, 'AccessDenied'],
-])('people are asked about a separation: %s, after the error %s', (isAsked, name) => {
+])('approval for a separation is requested: %s, after the error %s', (isAsked, name) => {
   const facts = { failure: refused, intent: intent(2), datastore, group: answered(groupView(east)) };
   expect(mayAskForSeparation({ ...facts, state: { ...state, promotionError: { Error: name } } })).toBe(isAsked);
 });

@@ -1,7 +1,7 @@
 import type { HeldOutage } from '../../../functions/contract/game-day.ts';
 import { east, instant, now, west } from '../../support/sessions.ts';
 
-/** The time, and the instant, so many seconds after writes were paused. */
+/** Return the time and the instant this many seconds after writes were paused. */
 export const ms = (seconds: number): number => now + seconds * 1000;
 export const at = (seconds: number): string => instant(ms(seconds));
 
@@ -26,7 +26,7 @@ export const heldAt = (seconds: number, { fence, secondary, ...rest }: Changed =
   ...rest,
 });
 
-/** The same after a failover behind an unbroken pause. */
+/** The same outage after a failover during which the pause was never broken. */
 export const promoted = ({ fence, secondary, ...rest }: Changed = {}): HeldOutage =>
   heldAt(185, {
     ...{ detectedAt: at(9), askedAt: at(131), call: published, ...rest },

@@ -14,29 +14,32 @@ test.each<[isOver: boolean, guard: Guard, before: Partial<Move>, switchNow: InFo
   [true, 'OutageInProgress', {}, 'auto'],
   [true, 'AutomationOff', {}, 'off'],
   [true, 'AutomationOff', {}, 'observe'],
-  // The run could not read the switch.
+  // The run could not read the automation switch.
   [false, 'AutomationOff', { attempt: 39 }, 'unreadable'],
   [false, 'AutomationOff', { attempt: 39 }, 'approve'],
   [false, 'RolesUnclear', { attempt: 39 }, 'auto'],
   [true, 'RolesUnclear', { attempt: 40 }, 'auto'],
   [false, 'ChangeInProgress', changingFor(899), 'auto'],
   [true, 'ChangeInProgress', changingFor(900), 'auto'],
-  // Attempts that met a failed read or a change do not count against another cause.
+  // Attempts that failed because of a read error or a change in progress do not count towards another cause.
   [false, 'LagTooHigh', { attempt: 12, unread: 11 }, 'auto'],
   [true, 'LagTooHigh', { attempt: 12, unread: 7 }, 'auto'],
   [false, 'LagTooHigh', changingFor(900), 'auto'],
-])('a move is given up: %s, if %s holds it after %j and the switch is %s', (isOver, guard, parts, automation) => {
-  const held = { outcome: 'held' as const, objections: [{ guard, reason: 'any words' }], closedAt: instant(now) };
-  const before = { execution: 'arn', attempt: 1, isOver: false, ...parts };
-  expect(moveOf(held, { before, automation })).toMatchObject({ isOver, isMoved: false });
-});
+])(
+  'a move is abandoned: %s, if %s blocks it after %j and the automation switch is %s',
+  (isOver, guard, parts, automation) => {
+    const held = { outcome: 'held' as const, objections: [{ guard, reason: 'any words' }], closedAt: instant(now) };
+    const before = { execution: 'arn', attempt: 1, isOver: false, ...parts };
+    expect(moveOf(held, { before, automation })).toMatchObject({ isOver, isMoved: false });
+  },
+);
 
-test('a run that cannot read the switch says so in the words that a game day of 0.1.0 matches', () => {
+test('a run that cannot read the automation switch uses the wording that a 0.1.0 game day matches', () => {
   const { decision } = assessmentOf({ automation: 'unreadable' });
   expect(decision.reason).toMatch(/^AutomationOff: the switch cannot be read/);
 });
 
-test('home holds as AlreadyPrimary: that is tried again only while the other Region still publishes itself', () => {
+test('a failback held by AlreadyPrimary is retried only while the other Region still publishes itself', () => {
   const objections = [{ guard: 'AlreadyPrimary' as const, reason: 'it is' }];
   const output = { outcome: 'held' as const, objections, closedAt: '2026-11-23T12:00:00.000Z' };
   const before = { execution: 'a-run', attempt: 1, isOver: false };

@@ -35,14 +35,14 @@ const judged = (state: Omit<GameDayState, 'day'>, facts: Partial<VerdictFacts> =
 };
 const passed = { movedAway: moveOfOutage(promoted()), ...homeAgain };
 
-test('the verdict has the time of each phase, and leaves persistence and people out of its criterion', () => {
+test('the verdict has the duration of each phase, and its criterion excludes persistence and approval time', () => {
   const { report, body } = judged(passed);
   expect(report.verdict).toBe('passed');
   expect(body).toContain('detected 9 s, decided 122 s, approved 9 s, promoted 40 s, published 1 s. No acknowledged');
   expect(judged(passed, { criteria: { outage: 51 } }).report.reason).toMatch(/^not met: clients wait for the failover/);
 });
 
-test('without a question or a noted beginning, all of the outage counts', () => {
+test('without an approval request or a recorded start, the whole outage counts', () => {
   const movedAway = moveOfOutage(promoted({ askedAt: undefined, detectedAt: undefined }));
   expect(judged({ ...passed, movedAway }).report.criteria[0]?.value).toBe('181 s');
   const early = moveOfOutage(promoted({ askedAt: undefined, detectedAt: at(-1) }));
@@ -52,7 +52,7 @@ test('without a question or a noted beginning, all of the outage counts', () => 
 test.each<[string, Partial<VerdictFacts>, boolean]>([
   ['lasts', {}, true],
   ['was acknowledged', { isAcknowledged: true }, false],
-  ['is over', { closedAt: at(3740) }, false],
+  ['has ended', { closedAt: at(3740) }, false],
 ])('if the cooldown %s, the page has the command that ends it: %#', (_, facts, hasCommand) => {
   const { body } = judged(passed, facts);
   expect([body.includes('gdf acknowledge sessions'), body.includes('No action is needed')]).toEqual([
@@ -91,13 +91,16 @@ test.each<[HeldOutage, boolean, RegExp, boolean]>([
     /through the parameter in us-west-2 succeeded.*will not fail back.*may be lost.*gdf acknowledge/s,
     true,
   ],
-])('an outage that leads to no soak fails, and wakes people unless all is well: %#', (held, isServed, text, wakes) => {
-  const { report, page, subject, body } = judged({ movedAway: { ...moveOfOutage(held), isServed } });
-  expect(`${subject}\n${body}`).toMatch(text);
-  expect([report.verdict, report.criteria, page.wakes]).toEqual(['failed', [], wakes]);
-});
+])(
+  'an outage that does not reach the soak fails, and opens an incident unless everything is healthy: %#',
+  (held, isServed, text, wakes) => {
+    const { report, page, subject, body } = judged({ movedAway: { ...moveOfOutage(held), isServed } });
+    expect(`${subject}\n${body}`).toMatch(text);
+    expect([report.verdict, report.criteria, page.wakes]).toEqual(['failed', [], wakes]);
+  },
+);
 
-test('a game day that dies in the pause warns of a loss, and one that dies before it does not', () => {
+test('a game day that crashes during the pause warns about a loss, but one that crashes earlier does not', () => {
   const error = { Error: 'States.Timeout' };
   const movedAway = { isOver: false, execution: '', attempt: 1, held: heldAt(30) };
   expect([{ movedAway, error }, { error }].map((state) => judged(state).body.includes('may be lost'))).toEqual([
@@ -106,7 +109,7 @@ test('a game day that dies in the pause warns of a loss, and one that dies befor
   ]);
 });
 
-test('the first page says how long writes pause, how to give up, and who started it', () => {
+test('the first page says how long writes will pause, how to abort, and who started the game day', () => {
   const first = (more: object, gameDays?: object) =>
     messageOf(outageBeginsPage({ ...day, ...more }, { gameDays, policy: { freeze: 180 } } as Datastore));
   const { body, pager } = first({ requestedBy: 'ada', reason: 'May' }, { outageLimit: 420 });
@@ -124,7 +127,7 @@ test('other pages name the game day while it pauses writes, and for three minute
   ]);
 });
 
-test('a decline in the pause of a game day is answered without the offer of a failover', () => {
+test("declining during a game day's pause does not lead to an offer to fail over", () => {
   const offers = (error: string, isGameDay: boolean) => {
     const state = { run: aRun(), assessment: assessmentOf({}, 'ask'), unapproved: { Error: error } };
     const outcome = outcomeOf(state, { region: west, closedAt: at(99) });
@@ -136,7 +139,7 @@ test('a decline in the pause of a game day is answered without the offer of a fa
   );
 });
 
-test('no page says that the outage is over while the primary is still paused', () => {
+test('no page says that the outage has ended while the primary is still paused', () => {
   const gameDay = { pause: { gameDay: 'a-day', since: at(0), until: at(100) }, now: ms(99) };
   expect(composed({ ...judged(passed).page, kind: 'over', gameDay }).line).toMatch(
     /^Clients cannot write: a game day is still pausing/,

@@ -30,7 +30,7 @@ test.each([
   [says({ role: 'master' }), 'shard 0 returned the role master'],
   [says(), 'a shard is not responding'],
   [failed('dark'), 'could not be paused'],
-])('the secondary counts as paused only if every shard says so: %#', (result, why) => {
+])('the secondary counts as paused only if every shard confirms it: %#', (result, why) => {
   expect(whyNotHeld(result, 1)).toEqual(why && expect.stringContaining(why));
 });
 
@@ -51,7 +51,7 @@ test.each([
   expect(plug(result).broken).toContain(why);
 });
 
-test('the pause is renewed until both roles have changed, but not again long after it has ended', () => {
+test('the pause is renewed until both roles have changed, but is not renewed long after it has ended', () => {
   expect(needsRenewal(promoted({ secondary: { isPromoted: false } }), ms(186))).toBe(true);
   expect(needsRenewal(promoted(), ms(186))).toBe(false);
   expect([ms(39), ms(40)].map((now) => needsRenewal(heldAt(0), now))).toEqual([true, false]);
@@ -69,14 +69,14 @@ test.each<[string, HeldOutage, string | undefined]>([
   ['the limit has passed', read(heldAt(300), 300), 'no run requested a promotion within 300 s'],
   ['nobody has answered by then', read(heldAt(300), 300, { approval }), 'no approval led to a promotion within 300 s'],
   ['a promotion was called by then', read(heldAt(300), 300, { intent }), undefined],
-  ['people declined', read(heldAt(140), 140, { approval: { ...approval, declinedAt: at(139) } }), declined.detail],
+  ['an operator declined', read(heldAt(140), 140, { approval: { ...approval, declinedAt: at(139) } }), declined.detail],
   [
-    'people declined an earlier one',
+    'an operator declined an earlier one',
     read(heldAt(9), 9, { approval: { askedAt: at(-9), declinedAt: at(-1) } }),
     undefined,
   ],
   [
-    'the call was refused',
+    'the call was rejected',
     read(heldAt(142), 142, { intent: { ...intent, refusedAt: at(141) } }),
     'ElastiCache rejected or throttled the promotion',
   ],
@@ -110,7 +110,7 @@ test('the times come from the journal, which need not answer in every round', ()
 test.each([
   ['of an earlier promotion', { ...intent, calledAt: at(-60) }],
   ['of an adoption', { ...intent, kind: 'adopt' }],
-])('the intent %s is no call', (_, intent) => {
+])('the intent %s does not count as a call', (_, intent) => {
   expect(read(heldAt(150), 150, { intent }).call).toBeUndefined();
 });
 
@@ -119,7 +119,7 @@ test.each<[SecondaryAct, HeldOutage, number]>([
   ['release', heldAt(10, { givenUp: declined }), 12],
   ['release', heldAt(140, { call }), 142],
   ['find', heldAt(140, { call }), 150],
-])('the act on the secondary is %s: %#', (act, held, seconds) => {
+])('the action on the secondary is %s: %#', (act, held, seconds) => {
   expect(secondaryAct(held, ms(seconds))).toBe(act);
 });
 
@@ -137,9 +137,9 @@ test("the secondary's pause ends 5 s before the primary's, or with a release tha
 });
 
 test.each<[string, HeldOutage, number, string]>([
-  ['at once', heldAt(0), 2, 'ReplicationWentOn'],
+  ['immediately', heldAt(0), 2, 'ReplicationWentOn'],
   ['after the lease has ended', heldAt(0), 10, 'NotPaused'],
-  ['after a renewal without an answer', after(heldAt(2), 'hold', failed('dark'), 2), 4, 'NotPaused'],
+  ['after a renewal without a response', after(heldAt(2), 'hold', failed('dark'), 2), 4, 'NotPaused'],
   ['after replication had stopped', after(heldAt(6), 'hold', says({}), 6), 8, 'PauseBroken'],
 ])('a plug that arrives %s', (_, held, seconds, end) => {
   expect(after(held, 'hold', says({ plugged: true }), seconds).givenUp?.end).toBe(end);
@@ -155,12 +155,12 @@ test('the secondary counts as stopped once the plug is overdue, and its offset i
   ]);
 });
 
-test('a secondary that answers as a primary is being promoted, whatever the journal says', () => {
+test('a secondary that responds as a primary is being promoted, regardless of the journal', () => {
   const held = after(after(heldAt(50), 'hold', says({ role: 'master' }), 50), 'find', failed('dark'), 52);
   expect(held).toMatchObject({ promotingSince: at(50), secondary: { isPromoted: true } });
 });
 
-test('after it has given up, the primary stays paused for 25 s more than the secondary, and then for a call', () => {
+test('after the game day aborts, the primary stays paused 25 s longer than the secondary, and after that only for a call', () => {
   const held = heldAt(100, { givenUp: declined, secondary: { pausedUntil: ms(100) } });
   const drained = [isDrained(held, ms(124)), isDrained(held, ms(125)), isDrained({ ...held, call }, ms(125))];
   expect([...drained, isDrained(heldAt(0), ms(125))]).toEqual([false, true, false, false]);
@@ -185,15 +185,15 @@ const waiting = { demotedAt: undefined };
 test.each<[string, HeldOutage, number, boolean, boolean]>([
   ['no promotion is known', heldAt(999), 999, false, false],
   ['the run has ended, and the old primary is a replica', promoted(), 186, true, true],
-  ['the run goes on', promoted(), 186, false, false],
+  ['the run continues', promoted(), 186, false, false],
   ['the old primary is still paused', promoted({ fence: waiting }), 186, true, false],
   ['the old primary is lost', promoted({ fence: waiting }), 201, true, true],
-  ['somebody else has promoted', promoted({ call: undefined, promotingSince: at(180) }), 186, true, true],
+  ['someone else has promoted', promoted({ call: undefined, promotingSince: at(180) }), 186, true, true],
   ['the journal may have a call for that', promoted({ call: undefined, promotingSince: at(180) }), 186, false, false],
   ['nothing is promoted within freeze', heldAt(321, { call }), 321, false, true],
   ['writes would be lost after freeze', promoted({ fence: { ...waiting, until: ms(999) } }), 321, true, false],
-  ['the time for a promotion is over', promoted({ fence: { ...waiting, until: ms(999) } }), 441, true, true],
-])('whether the outage is over if %s', (_, held, seconds, isKnown, isOver) => {
+  ['the time for a promotion has ended', promoted({ fence: { ...waiting, until: ms(999) } }), 441, true, true],
+])('whether the outage has ended if %s', (_, held, seconds, isKnown, isOver) => {
   const progress = { policy: Policy.parse({}), hasRunEnded: isKnown, isJournalRead: isKnown, now: ms(seconds) };
   expect(isPromotionOver(held, progress)).toBe(isOver);
 });
@@ -210,6 +210,6 @@ test.each<[HeldOutage, string, { isMoved: boolean; isLossless: boolean }]>([
   [heldAt(170, caughtUp), 'Declined', { isMoved: false, isLossless: true }],
   [heldAt(170, { givenUp: declined }), 'Declined', { isMoved: false, isLossless: false }],
   [heldAt(170, { ...caughtUp, fence: { broken: 'it restarted' } }), 'Declined', { isMoved: false, isLossless: false }],
-])('only a proof says that no write was lost, and only then does the primary go home: %#', (held, end, proven) => {
+])('the game day reports that no write was lost, and fails back, only if that is proven: %#', (held, end, proven) => {
   expect(moveOfOutage(held)).toMatchObject({ isOver: true, end, ...proven });
 });

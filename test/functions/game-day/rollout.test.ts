@@ -32,13 +32,13 @@ test.each<[string, ReturnType<typeof facts>, boolean, number | undefined]>([
   ['one is stuck', facts(stuck, 119), false, undefined],
   ['one stays stuck', facts(stuck, 120), true, undefined],
   ['they follow a parameter that does not show the move yet', facts(follows, 119, east), false, undefined],
-  ['somebody else has moved the primary', facts(follows, 120, east), true, undefined],
+  ['someone else has moved the primary', facts(follows, 120, east), true, undefined],
 ])('the wait after a move: %s', (_, known, isOver, followedMs) => {
   const rollout = rolloutAfter({ isOver: false, since: at(0) }, { ...known, to: west });
   expect([rollout.isOver, rollout.followedMs]).toEqual([isOver, followedMs]);
 });
 
-test('the wait begins with its first look', () =>
+test('the wait begins with its first check', () =>
   expect(rolloutAfter(undefined, { ...facts(rolling, 9000), to: west })).toMatchObject({
     isOver: false,
     since: at(9000),

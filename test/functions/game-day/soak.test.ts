@@ -28,12 +28,12 @@ test.each<[counts: boolean, why: string, followedSeconds: number, AlarmView, chi
 test.each([
   [419, undefined],
   [420, 'errors'],
-])('an alarm without a period recovers as if it had one of a minute: after %i s', (seconds, name) => {
+])('an alarm without a period recovers as if its period were one minute: after %i s', (seconds, name) => {
   const alarms = [{ region: outside, alarm: answered(composite) }];
   expect(alarmAfterMove(alarms, { followedAt: ago(seconds), now })).toBe(name);
 });
 
-test('only a parameter that names another Region ends the soak', () => {
+test('only a parameter that points to another Region ends the soak', () => {
   const parameters = [{ primaryRegion: east }, { primaryRegion: west }, undefined];
   expect(parameters.map((each) => movedOnTo({ away: west }, each))).toEqual([east, undefined, undefined]);
 });

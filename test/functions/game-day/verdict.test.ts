@@ -54,7 +54,7 @@ test('a game day fails if the primary did not return to its home Region', () => 
   expect(reported({}, west)).toMatchObject({ verdict: 'failed', reason: 'not met: the primary is at home again' });
 });
 
-test('the page of a game day that ended in the other Region says what held the return, not that clients are served', () => {
+test('the page for a game day that ended in the other Region reports what blocked the failback, not that clients can write', () => {
   const detail = 'OutageInProgress: us-west-2 is not responding';
   const state = { ...passed, movedHome: { ...moved, isMoved: false, detail } };
   const page = gameDayPage({ report: reported(state, west), state, region: west });
@@ -67,7 +67,7 @@ test('the page of a game day that ended in the other Region says what held the r
   );
 });
 
-test('the page of a failed game day does not deny that the primary may have moved', () => {
+test('the page for a failed game day does not deny that the primary may have moved', () => {
   const movedAway = moveOf(undefined, firstRun);
   const state = { ...passed, movedAway, soak: undefined, movedHome: undefined };
   const { line, facts } = composed(gameDayPage({ report: reported(state, west), state, region: west }), config);
@@ -77,7 +77,7 @@ test('the page of a failed game day does not deny that the primary may have move
 
 const failed = { Error: 'TimeoutError' };
 
-test('an error after the soak names the move home', () => {
+test('an error after the soak mentions the failback', () => {
   const soak = { isOver: true, until: instant(now), pause: 60, writes: 3, failed: 0 };
   expect(reported({ soak, movedHome: undefined, error: failed }).reason).toMatch(/^during the move to us-east-1: /);
 });
@@ -96,12 +96,12 @@ test.each<[string, Partial<GameDayState>, string, RegExp]>([
     /not checked: no test write was made after the move to us-west-2/,
   ],
   [
-    'the move home is not over',
+    'the failback has not finished',
     { soak: passed.soak, movedHome: { ...moved, isOver: false, isMoved: false } },
     west,
     /Unknown whether clients can write: a run may still move the primary to us-east-1/,
   ],
-])('the page of a game day says so if %s, and how to move the primary home', (_, parts, primary, clients) => {
+])('the game day page reports if %s, and explains how to fail back', (_, parts, primary, clients) => {
   const state = { ...passed, soak: undefined, movedHome: undefined, ...parts };
   const page = gameDayPage({ report: reported(state, primary), state, region: west });
   expect(composed(page, config).line).toMatch(clients);
@@ -115,7 +115,7 @@ const notBegun = { day: { ...passed.day, held: 'why' }, movedAway: undefined, so
 test.each<[what: string, state: Partial<GameDayState>, primary: string, clients: RegExp, todo: RegExp]>([
   ['did not begin', notBegun, east, /nothing was changed/, /^The game day did not start/],
   [
-    'did not change DNS on the way home',
+    'did not change DNS during the failback',
     { movedHome: degraded },
     east,
     /DNS record may be unable to reach the primary/,
@@ -142,7 +142,7 @@ test.each<[what: string, state: Partial<GameDayState>, primary: string, clients:
     /Unknown whether clients can write: 2 of 30/,
     /^Find out/,
   ],
-])('the page of a game day that %s says who can write, and what to do', (_, parts, primary, clients, todo) => {
+])('the page for a game day that %s says who can write, and what to do', (_, parts, primary, clients, todo) => {
   const state = { ...passed, ...parts };
   const page = gameDayPage({ report: reported(state, primary), state, region: west });
   expect([composed(page, config).line, page.todo]).toEqual([
@@ -151,7 +151,7 @@ test.each<[what: string, state: Partial<GameDayState>, primary: string, clients:
   ]);
 });
 
-test('the page of a game day names what a move left undone, and wakes the pager', () => {
+test('the game day page lists the steps that a move did not complete, and opens an incident', () => {
   const state = { ...passed, movedHome: degraded };
   expect(gameDayPage({ report: reported(state), state, region: west })).toMatchObject({
     facts: expect.arrayContaining(['During the move to us-east-1, the DNS record was not changed.']),
@@ -173,7 +173,7 @@ test.each<[verdict: string, what: string, state: Partial<GameDayState>, shown: s
 test.each([
   [false, moved],
   [true, degraded],
-])('after a move by somebody else, a game day wakes people only for its own faults: %s', (wakes, movedAway) => {
+])('after a move by someone else, a game day opens an incident only for its own faults: %s', (wakes, movedAway) => {
   const movedHome = { ...moved, isMoved: false, end: 'PromotedByOthers', detail: 'somebody moved it' } as const;
   const state = { ...passed, movedAway, movedHome };
   const page = gameDayPage({ report: reported(state), state, region: west });
@@ -200,9 +200,12 @@ test.each<[Partial<GameDayState>, string, RegExp]>([
     'follow the move away',
     /Unknown whether clients can write: the ECS services were not confirmed to have picked up the new endpoint/,
   ],
-])('with ECS services, a game day passes only if they follow both moves: %#', (parts, reason, clients) => {
-  const state = { ...passed, ...parts, day: { ...passed.day, hasServices: true as const } };
-  const report = reported(state);
-  expect(report.reason).toContain(reason);
-  expect(composed(gameDayPage({ report, state, region: west }), config).line).toMatch(clients);
-});
+])(
+  'with ECS services, a game day passes only if they pick up the new endpoint after both moves: %#',
+  (parts, reason, clients) => {
+    const state = { ...passed, ...parts, day: { ...passed.day, hasServices: true as const } };
+    const report = reported(state);
+    expect(report.reason).toContain(reason);
+    expect(composed(gameDayPage({ report, state, region: west }), config).line).toMatch(clients);
+  },
+);

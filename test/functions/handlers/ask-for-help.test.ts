@@ -24,7 +24,7 @@ const failure = { Error: 'PromotionTimedOut', Cause: '{"errorMessage":"301 s aft
 const ask = (it: Stage, state: object = holding(it)) =>
   askForHelp(it.ports, it.settings)({ state: { error: failure, ...state }, execution: executionOf('run-1') });
 
-test('AskForHelp pages people, sends an event, writes a note and releases the claim', async () => {
+test('AskForHelp sends a page, sends an event, writes a record and releases the claim', async () => {
   const it = stage();
   expect(await ask(it)).toEqual({ told: ['people', 'machines', 'journal', 'nextRun'] });
   expect(it.hooks.calls).toEqual([
@@ -58,14 +58,14 @@ test.each([
     ['people', 'machines'],
     ['journal.readIncident', 'journal.note', 'journal.release'],
   ],
-])('AskForHelp tells %j while %j fails', async (told, down) => {
+])('AskForHelp notifies %j while %j fails', async (told, down) => {
   const it = stage();
   for (const call of down) fails(call)(it);
   expect(await ask(it)).toEqual({ told });
   expect(it.lines).toContainEqual(expect.objectContaining({ message: 'could not notify' }));
 });
 
-test('AskForHelp writes its note, and then fails if it could neither page people nor send an event', async () => {
+test('AskForHelp writes its record, and then fails if it could neither send a page nor send an event', async () => {
   const it = stage();
   fails('pager.page')(it);
   fails('bus.emit')(it);
@@ -74,10 +74,10 @@ test('AskForHelp writes its note, and then fails if it could neither page people
 });
 
 test.each<[says: string, what: string, happen: (it: Stage) => unknown]>([
-  ['Promotion of us-west-2: the call at', 'the run noted its call', (it) => afterCall(it)],
+  ['Promotion of us-west-2: the call at', 'the run recorded its call', (it) => afterCall(it)],
   [
     'This run did not promote or publish anything',
-    'the noted call is of another run',
+    'the recorded call belongs to another run',
     (it) => afterCall(it, { owner: arnOf('other') }),
   ],
   ['a promotion may have been requested', 'the journal cannot be read', fails('journal.readIncident')],
@@ -88,7 +88,7 @@ test.each<[says: string, what: string, happen: (it: Stage) => unknown]>([
   expect(it.pages[0]?.body).toContain(says);
 });
 
-test('the page of a run that only had to publish its Region tells of no promotion and no old primary', async () => {
+test('the page for a run that only had to publish its Region does not mention a promotion or an old primary', async () => {
   const it = stage();
   afterCall(it, { kind: 'adopt', from: west });
   await ask(it, { run: aRun(), error: { Error: 'PrimaryTakesNoWrites' } });
@@ -98,7 +98,7 @@ test('the page of a run that only had to publish its Region tells of no promotio
   expect(it.pages[0]?.body).not.toMatch(/promotion|failover failed|may still be accepting writes/);
 });
 
-test('a run whose note the journal has lost does not deny its promotion', async () => {
+test('a run whose journal record was lost does not deny that it promoted', async () => {
   const it = stage();
   const at = instant(now);
   const promotion = {
@@ -124,7 +124,7 @@ test('AskForHelp does not release the claim of another run', async () => {
   expect(incidentOf(it)?.claim?.owner).toBe(arnOf('other'));
 });
 
-test('a page about an invalid request names the datastore only if it is configured', async () => {
+test('a page about an invalid request mentions the datastore only if it is configured', async () => {
   for (const datastore of ['sessions', 'carts', { $ne: 1 }, undefined]) {
     const it = stage();
     await ask(it, { datastore });
@@ -142,9 +142,9 @@ test('the page has the remedy of each error', async () => {
 });
 
 test.each([
-  ['HELP: ', 'before the last look, which saw a relapse', -10],
-  ['OK: ', 'after the last look of the run', 10],
-])('the subject begins with "%s" if clients were served again %s', async (begins, _, seconds) => {
+  ['HELP: ', 'before the last check, which saw a relapse', -10],
+  ['OK: ', 'after the last check of the run', 10],
+])('the subject begins with "%s" if clients were able to write again %s', async (begins, _, seconds) => {
   const it = stage();
   const state = holding(it);
   const assessment = await assessHealth(it.ports, it.settings)({ state });
@@ -157,7 +157,7 @@ test.each([
 test.each([
   [true, 0],
   [false, 1],
-])('a failed run that is named like a dry run of gdf, and is dry: %s, sends %i pages', async (dryRun, pages) => {
+])('a failed run that is named like a gdf dry run (dry run: %s) sends %i pages', async (dryRun, pages) => {
   const it = stage();
   const execution = executionOf('sessions-gdf-20261123T120000000Z-7-dry');
   await askForHelp(it.ports, it.settings)({ state: { error: failure, run: aRun({ dryRun }) }, execution });
@@ -165,8 +165,8 @@ test.each([
 });
 
 test.each([
-  ['its own question', 'run-1', now],
-  ['no question of another run', 'other', now + 900_000],
+  ['its own approval request', 'run-1', now],
+  ['no approval request of another run', 'other', now + 900_000],
 ])('a run that failed withdraws %s', async (_, owner, expiresAt) => {
   const it = stage();
   const state = holding(it);

@@ -40,17 +40,17 @@ const laterBy = (it: Stage, seconds: number): void => {
 test.each<[next: string, yielding: boolean, why: string, happen: Change]>([
   ['promote', false, 'the primary Region is lost', () => {}],
   ['wait', true, 'it is lost for too short a time', badFor(5)],
-  ['promote', false, 'seconds are missing, for which PromoteRegion waits', badFor(12)],
+  ['promote', false, 'the persistence period is seconds away, and PromoteRegion waits for it', badFor(12)],
   [
     'wait',
     true,
-    'seconds are missing until people are asked',
+    'seconds are missing until approval is requested',
     (it) => {
       badFor(12)(it);
       turnSwitch('approve')(it);
     },
   ],
-  ['ask', true, 'the switch asks people', turnSwitch('approve')],
+  ['ask', true, 'the automation switch requests approval', turnSwitch('approve')],
   ['close', false, 'the automation switch is off', turnSwitch('off')],
   ['close', false, 'data arrives', dataArrives],
 ])('the next step is %s, and the claim yields: %s, if %s', async (next, yielding, _, happen) => {
@@ -71,19 +71,22 @@ test.each<[next: string, owner: string, yielding: boolean, what: string, happen:
   ['promote', arnOf('run-1'), true, 'it would promote', () => {}],
   ['close', arnOf('other'), true, 'it would only ask', turnSwitch('approve')],
   ['ClaimLost', arnOf('other'), false, 'the other run stopped waiting', () => {}],
-])('beside a waiting run, another run comes to %s, and %s has the claim', async (next, owner, yielding, _, happen) => {
-  const it = stage();
-  const run = aRun({ claim: 'contended', claimedBy: arnOf('other') });
-  claimedBy(arnOf('other'), { yielding })(it);
-  happen(it);
-  expect(
-    await assess(it, run, { run }).then(
-      (assessment) => assessment.next,
-      (error: Error) => error.name,
-    ),
-  ).toBe(next);
-  expect(incidentOf(it)?.claim?.owner).toBe(owner);
-});
+])(
+  'while one run is waiting, another run results in %s, and %s has the claim',
+  async (next, owner, yielding, _, happen) => {
+    const it = stage();
+    const run = aRun({ claim: 'contended', claimedBy: arnOf('other') });
+    claimedBy(arnOf('other'), { yielding })(it);
+    happen(it);
+    expect(
+      await assess(it, run, { run }).then(
+        (assessment) => assessment.next,
+        (error: Error) => error.name,
+      ),
+    ).toBe(next);
+    expect(incidentOf(it)?.claim?.owner).toBe(owner);
+  },
+);
 
 test('the grace period of a change counts from the first assessment that saw it', async () => {
   const it = stage();
@@ -130,7 +133,7 @@ test('AssessHealth fails without the journal', async () => {
   await expect(assess(it, aRun(), state)).rejects.toThrow('journal.readIncident is down');
 });
 
-test('after people declined, the same question is not asked again at once, and the log has the evidence', async () => {
+test('after a decline, the same approval is not requested again immediately, and the evidence is logged', async () => {
   const it = stage();
   turnSwitch('{"automation": "approve", "reason": "a drill", "by": "ada"}')(it);
   const asks = promotionProposed('sessions', await assess(it));
@@ -153,7 +156,7 @@ test('after people declined, the same question is not asked again at once, and t
   expect((await assess(it)).next).toBe('ask');
 });
 
-test('the request in the runbook gives up a separated Region that is lost', async () => {
+test('the request in the runbook abandons a separated Region that is lost', async () => {
   const [, rebuild = ''] = pageOf('docs/runbook.md').text.split('### Rebuild after a separation');
   const [, waived = ''] = /--override (\S*Separated\S*)/.exec(rebuild) ?? [];
   const it = stage({ region: east });
@@ -165,10 +168,10 @@ test('the request in the runbook gives up a separated Region that is lost', asyn
 });
 
 test.each<[next: string, who: string, home: string, asked: Partial<Run>]>([
-  ['close', 'a person', west, {}],
-  ['switch', 'a person who allows it', west, { allowStaleDns: true }],
-  ['close', 'a game day on its way out', east, { requestedBy: 'game-day' }],
-  ['switch', 'a game day on its way home', west, { requestedBy: 'game-day' }],
+  ['close', 'an operator', west, {}],
+  ['switch', 'an operator who allows it', west, { allowStaleDns: true }],
+  ['close', 'a game day moving the primary away', east, { requestedBy: 'game-day' }],
+  ['switch', 'a game day failing back', west, { requestedBy: 'game-day' }],
 ])('without Route 53, the next step of a switchover is %s for %s', async (next, _, home, asked) => {
   const it = stage();
   const { config } = it.settings;

@@ -23,7 +23,7 @@ const errorOf = (name: string, message = 'as it said') => ({
 const refused = errorOf('InvalidGlobalReplicationGroupStateFault');
 const timedOut = errorOf('TimeoutError');
 
-test('a promotion is done once this Region is PRIMARY and every shard takes a write', async () => {
+test('a promotion is done once this Region is PRIMARY and every shard accepts a write', async () => {
   const it = called();
   it.reality.primary = west;
   expect(await check(it)).toEqual({
@@ -59,20 +59,20 @@ const takesNoWrites = really({ primary: west, promotion: 'refuses-writes' });
 const isModifying = really({ status: 'modifying' });
 const isThird: Change = ({ reality }) => reality.views.set(west, threeView(third));
 test.each<[end: string, seconds: number, error: RunState['promotionError'], what: string, happen: Change]>([
-  ['done', 10, timedOut, 'the promotion took effect though its answer was lost', isPrimary],
-  ['done', 10, refused, 'it was refused because it was promoted already', isPrimary],
+  ['done', 10, timedOut, 'the promotion took effect though its response was lost', isPrimary],
+  ['done', 10, refused, 'it was rejected because it was promoted already', isPrimary],
   ['pending', 300, undefined, 'the group is modifying', isModifying],
   ['PromotionTimedOut', 301, undefined, 'the group is modifying for too long', isModifying],
-  ['pending', 300, undefined, 'writes are refused', takesNoWrites],
-  ['PrimaryTakesNoWrites', 301, undefined, 'writes are refused for too long', takesNoWrites],
-  ['PromotionTimedOut', 301, undefined, 'the own API is not responding', ({ reality }) => reality.dark.add(west)],
+  ['pending', 300, undefined, 'writes are rejected', takesNoWrites],
+  ['PrimaryTakesNoWrites', 301, undefined, 'writes are rejected for too long', takesNoWrites],
+  ['PromotionTimedOut', 301, undefined, 'the local API is not responding', ({ reality }) => reality.dark.add(west)],
   ['pending', 90, timedOut, 'the call has no effect yet', () => {}],
   ['PromotionRefused', 91, timedOut, 'the call has no effect', () => {}],
-  ['PromotionRefused', 10, refused, 'it was refused and the old primary still is', () => {}],
-  ['pending', 10, refused, 'it was refused while somebody else changes the group', isModifying],
+  ['PromotionRefused', 10, refused, 'it was rejected and the old primary is still PRIMARY', () => {}],
+  ['pending', 10, refused, 'it was rejected while someone else changes the group', isModifying],
   ['AnotherRegionPromoted', 10, undefined, 'another Region became primary', isThird],
 ])(
-  'CheckPromotion comes to %s %d s after the call, with the error %j, if %s',
+  'CheckPromotion results in %s %d s after the call, with the error %j, if %s',
   async (end, seconds, promotionError, _, happen) => {
     const it = called(seconds);
     happen(it);
@@ -85,7 +85,7 @@ test.each<[end: string, seconds: number, error: RunState['promotionError'], what
   },
 );
 
-test('a promotion counts as taking no writes if TouchCache fails', async () => {
+test('a promotion counts as not accepting writes if TouchCache fails', async () => {
   const it = called(301);
   isPrimary(it);
   fails('functions.touch')(it);
@@ -98,7 +98,7 @@ test.each([
   ['ClaimLost', 'run-1', errorOf('ClaimLost', 'taken over')],
   ['ClaimLost', 'other', undefined],
 ])(
-  'without a noted call of this run, CheckPromotion fails with %s, while %s has the claim',
+  'without a recorded call of this run, CheckPromotion fails with %s, while %s has the claim',
   async (name, holder, promotionError) => {
     const it = afterCall(stage(), { owner: arnOf('older') });
     claimedBy(arnOf(holder))(it);
@@ -108,7 +108,7 @@ test.each([
   },
 );
 
-test('CheckPromotion follows a noted call, whatever error PromoteRegion ended with', async () => {
+test('CheckPromotion follows a recorded call, whatever error PromoteRegion ended with', async () => {
   for (const name of ['PlanChanged', 'ClaimLost']) {
     const it = called();
     isPrimary(it);
@@ -116,7 +116,7 @@ test('CheckPromotion follows a noted call, whatever error PromoteRegion ended wi
   }
 });
 
-test('people are not asked about a separation if another cluster has left the Global Datastore', async () => {
+test('approval for a separation is not requested if another cluster has left the Global Datastore', async () => {
   const replicationGroups = { ...sessions.replicationGroups, [third]: 'sessions-third' };
   const config = configWith({ replicationGroups, policy: { ...sessions.policy, separation: 'approve' } });
   const it = called(301, stage({ config }));
@@ -127,7 +127,7 @@ test('people are not asked about a separation if another cluster has left the Gl
   });
 });
 
-test('a late promotion leads to the question about a separation, once, if the policy allows it', async () => {
+test('a late promotion requests approval for a separation once, if the policy allows it', async () => {
   const config = configWith({ policy: { ...sessions.policy, separation: 'approve' } });
   const it = called(301, stage({ config }));
   isModifying(it);
@@ -147,10 +147,10 @@ test('a late promotion leads to the question about a separation, once, if the po
     name: 'SeparationNotCalled',
     message: expect.stringContaining('we wait for AWS'),
   });
-  // Because people declined, the run ends as it would without the last resort.
+  // The operator declined, so the run ends as it would without the last resort.
   await expect(check(it)).rejects.toMatchObject({ name: 'PromotionTimedOut' });
 
-  // The promotion took effect while people were asked. The run had yielded its claim, and now takes the claim again.
+  // The promotion took effect while approval was pending. The run had yielded its claim, so it takes the claim again.
   isPrimary(it);
   claimedBy(arnOf('run-1'), { yielding: true })(it);
   expect(await check(it, { separationError })).toMatchObject({ done: true });
@@ -159,7 +159,7 @@ test('a late promotion leads to the question about a separation, once, if the po
   await expect(check(it, { separationError })).rejects.toMatchObject({ name: 'ClaimLost' });
 });
 
-test('with three members, nobody is asked to separate a cluster that takes writes before the API shows it', async () => {
+test('with three members, no separation is proposed for a cluster that accepts writes before the API reports it', async () => {
   const replicationGroups = { ...sessions.replicationGroups, [third]: 'sessions-third' };
   const config = configWith({ replicationGroups, policy: { ...sessions.policy, separation: 'approve' } });
   const it = called(301, stage({ config }));

@@ -14,7 +14,7 @@ const held = { assessment: assessmentOf({ badSince: undefined }) };
 const close = (it: Stage, state = holding(it, aRun({ trigger: 'manual' }), held)) =>
   closeIncident(it.ports, it.settings)({ state });
 
-test('CloseIncident pages people, sends an event, writes a note and releases the claim', async () => {
+test('CloseIncident sends a page, sends an event, writes a record and releases the claim', async () => {
   const it = stage();
   const outcome = await close(it);
   expect(outcome).toMatchObject({ outcome: 'held', region: west, closedAt: instant(now) });
@@ -69,7 +69,7 @@ test.each([
 test.each([
   ['was approved, and then held', { approval: {} }],
   ['could not ask about a separation', { separationError: { Error: 'TimeoutError' } }],
-])('a run that %s withdraws its question', async (_, ended) => {
+])('a run that %s withdraws its approval request', async (_, ended) => {
   const it = stage();
   const state = holding(it, aRun(), { ...held, ...ended });
   const asked = promotionProposed('sessions', held.assessment);
@@ -83,27 +83,24 @@ test.each([
   ['is open', 'other', 900, arnOf('other')],
   ['has expired', 'other', 0, undefined],
   ['was its own', 'run-1', 900, undefined],
-])(
-  'a manual run that holds returns the claim to a run whose question to people %s',
-  async (_, owner, seconds, expected) => {
-    const it = stage();
-    const state = holding(it, aRun({ trigger: 'manual' }), held);
-    const asked = promotionProposed('sessions', held.assessment);
-    const approval = requestOf(asked, { owner: arnOf(owner), now: new Date(now), seconds });
-    setIncident(it.ports.journal.incidents, { approval });
-    await close(it, state);
-    expect(incidentOf(it)?.claim?.owner).toBe(expected);
-  },
-);
+])('a held manual run returns the claim to a run whose approval request %s', async (_, owner, seconds, expected) => {
+  const it = stage();
+  const state = holding(it, aRun({ trigger: 'manual' }), held);
+  const asked = promotionProposed('sessions', held.assessment);
+  const approval = requestOf(asked, { owner: arnOf(owner), now: new Date(now), seconds });
+  setIncident(it.ports.journal.incidents, { approval });
+  await close(it, state);
+  expect(incidentOf(it)?.claim?.owner).toBe(expected);
+});
 
-test('the note of a run that changed something is kept for good, and any other expires', async () => {
+test('the record of a run that changed something is kept permanently, and other records expire', async () => {
   const it = stage();
   const epoch = { counter: 2, region: west };
   const state: RunState = {
     ...holding(it),
     assessment: assessmentOf(),
     promotion: { outcome: 'already-primary', epoch, from: west, calledAt: instant(now), evidenceReadAt: instant(now) },
-    check: { done: true, epoch, detail: 'it takes writes' },
+    check: { done: true, epoch, detail: 'every shard accepts writes' },
     verification: { verifiedAt: instant(now), differences: [] },
   };
   const outcome = await close(it, state);
@@ -158,13 +155,13 @@ test.each<[line: string, facts: Parameters<typeof assessmentOf>[0]]>([
       roles: { primary: east, here: 'SECONDARY', disagree: [], expected: west, requested: west },
     },
   ],
-])('a dry run names the situation: %j', async (line, facts) => {
+])('a dry run describes the situation: %j', async (line, facts) => {
   const it = stage();
   await close(it, { run: aRun({ mode: 'dry-run', claim: 'none' }), assessment: assessmentOf(facts) });
   expect(it.pages[0]?.body).toContain(line);
 });
 
-test('a run that people start beside the failover of another Region offers no second one', async () => {
+test("a manual run that starts during another Region's failover does not offer a second failover", async () => {
   const it = stage();
   const assessment = assessmentOf({
     trigger: 'manual',
@@ -177,14 +174,14 @@ test('a run that people start beside the failover of another Region offers no se
   expect(it.pages[0]?.body).not.toContain('gdf failover');
 });
 
-test('a dry run in a primary that tried no write does not call it unserved', async () => {
+test('a dry run in a primary that did not attempt a write does not report it as unavailable', async () => {
   const it = stage();
   const assessment = assessmentOf({ roles: { primary: west, here: 'PRIMARY', disagree: [] }, confirmations: [] });
   await close(it, { run: aRun({ mode: 'dry-run', claim: 'none' }), assessment });
   expect(it.pages[0]?.body).toMatch(/^Unknown whether clients can write(?!.*unserved)/s);
 });
 
-test('a dry run is reported and noted, but releases no claim', async () => {
+test('a dry run is reported and recorded, but does not release a claim', async () => {
   const it = stage();
   claimedBy(arnOf('other'))(it);
   await close(it, { run: aRun({ mode: 'dry-run', claim: 'none' }), ...held });
@@ -202,14 +199,14 @@ test('a failed page, event, note or release marks the outcome as degraded, and t
   }
 });
 
-test('CloseIncident fails if it could neither page people nor send an event, so that AskForHelp runs', async () => {
+test('CloseIncident fails if it could neither send a page nor send an event, so that AskForHelp runs', async () => {
   const it = stage();
   fails('pager.page')(it);
   fails('bus.emit')(it);
   await expect(close(it)).rejects.toThrow('neither SNS nor EventBridge');
 });
 
-test('if nobody needs a page about the run, CloseIncident succeeds without the event too', async () => {
+test('if the run does not need a page, CloseIncident succeeds even without the event', async () => {
   const it = stage();
   fails('bus.emit')(it);
   const untold = [expect.stringContaining('machines')];
@@ -223,7 +220,7 @@ test('a run that lost its claim does not report the outage that it saw before', 
   expect(it.pages[0]?.body).toMatch(/^Unknown whether clients can write: .*\nThe situation has changed/);
 });
 
-test('a run that was refused the claim sends people to the run at work', async () => {
+test('a run that did not get the claim refers the operator to the active run', async () => {
   const it = stage();
   await close(it, { run: aRun({ trigger: 'manual', claim: 'refused', claimedBy: arnOf('other') }) });
   expect(it.pages[0]?.body).toContain('Wait for the other run');
@@ -233,13 +230,13 @@ test('a run that was refused the claim sends people to the run at work', async (
 test.each([
   ['automatic', true],
   ['manual', false],
-] as const)('after a hold of a run that is %s, Reconcile is started to page it: %s', async (trigger, isStarted) => {
+] as const)('after a run that is %s is held, Reconcile is started to send the page: %s', async (trigger, isStarted) => {
   const it = stage();
   await close(it, holding(it, aRun({ trigger }), held));
   expect(it.hooks.changes.includes(`nudge ${west}`)).toBe(isStarted);
 });
 
-test('a switchover leaves no outage behind, although Reconcile has taken its pause for one', async () => {
+test('a switchover does not leave an outage behind, even if Reconcile mistook its pause for one', async () => {
   const it = stage();
   const run = aRun({ trigger: 'planned', mode: 'switchover' });
   const state = holding(it, run, RunState.parse({ ...moved, run }));

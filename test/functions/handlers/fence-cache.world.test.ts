@@ -14,7 +14,7 @@ afterEach(async () => {
   for (const stop of stops.splice(0).reverse()) await stop();
 });
 
-/** A server whose user `failover` has the permissions that docs/deploy.md names, changed by `but`. */
+/** Starts a server whose user `failover` has the permissions listed in docs/deploy.md, modified by `but`. */
 const server = async ({ directives = [], but = [] }: { directives?: string[]; but?: string[] } = {}) => {
   const started = await aServer(...directives);
   stops.push(started.stop);
@@ -22,7 +22,7 @@ const server = async ({ directives = [], but = [] }: { directives?: string[]; bu
   return started;
 };
 
-/** The permissions that the functions' user needs, as docs/deploy.md names them. */
+/** The permissions that the functions' user needs, as listed in docs/deploy.md. */
 const [, rules = ''] = /^ {4}(on ~failover:\* .+)$/m.exec(readFileSync('docs/deploy.md', 'utf8')) ?? [];
 const credentials = { username: 'failover', password: 'secret' };
 
@@ -70,7 +70,7 @@ test('a fence holds writes back until it is lowered, and every earlier write rea
 test.each([
   ['17 MiB', 'SETRANGE', [17 * 2 ** 20, 'x']],
   ['a list', 'RPUSH', ['x']],
-])('a mark that holds %s counts as missing, and the fence is still raised', async (_, command, args) => {
+])('a mark that contains %s counts as missing, and the fence is still raised', async (_, command, args) => {
   const { port, client } = await server();
   await client.call(command, 'failover:fence:run-1:{0}', ...args);
   expect(await fence(port, 'renew')).toMatchObject({ role: 'master', marked: false, detail: undefined });
@@ -99,7 +99,7 @@ test('a held replica stops at the plug, which no waiting write overtakes, and ca
   await write;
 });
 
-test('a held replica that somebody promotes is released by the next hold', async () => {
+test('a held replica that someone promotes is released by the next hold', async () => {
   const { primary, copy } = await aPair();
   await fence(primary.port, 'raise');
   await eventually(async () => (await fence(copy.port, 'hold', { leaseMs: 15_000 })).marked === true);
@@ -111,7 +111,7 @@ test('a held replica that somebody promotes is released by the next hold', async
   expect(await Promise.race([write, setTimeout(10_000, 'paused', { ref: false })])).toBe('OK');
 });
 
-test('the count of changes stands still behind a fence, rises with a write, and is told only when asked for', async () => {
+test('the change count stays constant behind a fence, rises with a write, and is reported only on request', async () => {
   const { port, client } = await server();
   await client.set('expiring', '1', 'PX', 200);
   const { changes } = await fence(port, 'raise', { leaseMs: 15_000, count: true });
@@ -125,7 +125,7 @@ test('the count of changes stands still behind a fence, rises with a write, and 
   expect((await fence(port, 'renew', { count: true })).changes?.count).toBeGreaterThan(2);
 });
 
-test('a fence expires by itself, and a late request raises none', async () => {
+test('a fence expires automatically, and a late request does not raise one', async () => {
   const { port, client } = await server();
   await fence(port, 'raise', { leaseMs: 300 });
   expect(await client.set('after', '1')).toBe('OK');
@@ -133,7 +133,7 @@ test('a fence expires by itself, and a late request raises none', async () => {
   expect(await client.set('after', '2')).toBe('OK');
 });
 
-test('a primary that became a replica is released at once, and its waiting writes are refused', async () => {
+test('a primary that became a replica is released immediately, and its waiting writes are rejected', async () => {
   const { primary, copy } = await aPair();
   await fence(primary.port, 'raise', { leaseMs: 60_000 });
   await eventually(async () => (await fence(copy.port, 'find')).marked === true);
@@ -148,9 +148,9 @@ test('a primary that became a replica is released at once, and its waiting write
 });
 
 test.each([
-  ['NOPERM', 'the login may not pause', { but: ['-client|pause'] }],
+  ['NOPERM', 'the user is not allowed to pause clients', { but: ['-client|pause'] }],
   ['OOM', 'the cache is full', { directives: ['--maxmemory', '1', '--maxmemory-policy', 'noeviction'] }],
-])('a fence is refused with %s if %s, and no write waits', async (refusal, _, setting) => {
+])('a fence is rejected with %s if %s, and no write waits', async (refusal, _, setting) => {
   const { port, client } = await server(setting);
   for (const act of ['try', 'raise'] as const)
     expect(await fence(port, act)).toMatchObject({

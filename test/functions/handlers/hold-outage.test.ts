@@ -13,7 +13,7 @@ test.each([
   ['another run is in progress', { claim: { owner: 'a-run', since, yielding: false } }],
   ['an outage has been in progress', { outage: { since, told: [], revision: 1 } }],
   ['another game day is pausing', { gameDayPause: { gameDay: 'other', since, until: instant(ago(-10)) } }],
-])('a game day that has announced its outage pauses no writes if by then %s', async (why, incident) => {
+])('a game day that has announced its outage does not pause writes if by then %s', async (why, incident) => {
   const world = stage();
   setIncident(world.ports.journal.incidents, incident);
   const move = await holdOutage(world.ports, { config, region: west })({ state: { day, movedAway: announced } });

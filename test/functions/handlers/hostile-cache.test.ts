@@ -13,17 +13,14 @@ afterEach(() => {
   for (const stop of stops.splice(0)) stop();
 });
 
-/** The answer of `TouchCache`, and everything that it logs. */
+/** Returns the `TouchCache` response and everything that it logs. */
 const touch = async (request: Omit<TouchRequest, 'datastore'>) => {
   const { world, lines } = aWorld();
   const answer = await touchCacheStep.inWorld(world)({ datastore: 'sessions', ...request }, { awsRequestId: 'r' });
   return { answer, lines };
 };
 
-/**
- * A server on this machine that answers every packet with the result of `answer`. It sends `greeting` without being
- * asked.
- */
+/** Starts a local server that responds to every packet with the result of `answer`. It sends `greeting` unprompted. */
 const server = async (answer: (asked: string) => string, greeting = '') => {
   const listener = net.createServer((socket) => {
     socket.on('error', () => {}).on('data', (chunk) => socket.write(answer(chunk.toString())));
@@ -37,17 +34,17 @@ const server = async (answer: (asked: string) => string, greeting = '') => {
 };
 
 test.each([
-  ['an answer that nobody asked for', '+PONG\r\n$-1\r\n'],
+  ['an unsolicited reply', '+PONG\r\n$-1\r\n'],
   ['a push', '>1\r\n$9\r\nsubscribe\r\n'],
-  ['lists that announce gigabytes', '*33000000\r\n'.repeat(4)],
-  ['lists without bottom', '*1\r\n'.repeat(5_000)],
+  ['arrays that declare gigabytes', '*33000000\r\n'.repeat(4)],
+  ['endlessly nested arrays', '*1\r\n'.repeat(5_000)],
   ['another protocol', 'HTTP/1.1 400 Bad Request\r\n\r\n'],
-])('a hostile server that sends %s costs no memory, and does not spoil the rest of the look', async (_, said) => {
+])('a hostile server that sends %s does not exhaust memory or affect the rest of the check', async (_, said) => {
   const local = await server((asked) =>
     asked.includes('PING') ? '+PONG\r\n' : '$10\r\nrole:slave\r\n$-1\r\n:7\r\n$-1\r\n',
   );
   const before = process.memoryUsage().heapUsed;
-  // An uncaught exception would fail the test by itself.
+  // An uncaught exception would be enough to fail the test.
   const remote = await server(() => said);
   const { answer } = await touch({ local: { target: local, beat: false, canary: false }, remote: { target: remote } });
   expect(process.memoryUsage().heapUsed - before).toBeLessThan(100_000_000);
@@ -66,9 +63,9 @@ test.each([
   ['AUTH, when it is full', refusing('AUTH', `ERR max number of clients reached, ${quoted}`)],
   ['a write', refusing('SET', `ERR after ${password}`)],
   ['nothing', () => `+OK\r\n-ERR after ${password}\r\n`],
-  ['what was not asked yet', () => '+OK\r\n', `-DENIED ${password}\r\n`],
+  ['a command that was not sent yet', () => '+OK\r\n', `-DENIED ${password}\r\n`],
 ])(
-  'N24: if a server quotes the password when it refuses %s, the password is not passed on',
+  'N24: if a server quotes the password when it rejects %s, the password is not passed on',
   async (_, answer, greeting = '') => {
     const target = { ...(await server(answer, greeting)), credentials: { username: 'failover', password } };
     const seen = await touch({ local: { target, beat: true, canary: true }, remote: { target } });

@@ -16,8 +16,8 @@ const at = (host: string) => ({ host, port: 6379, tls: true, cluster: true });
 const never = () => new Promise<never>(() => {});
 
 /**
- * A cluster that answers at once, and a function that works for `costMs` on each connection. Time passes only by that
- * work, or when there is nothing to do. The host `dark` never answers.
+ * Simulates a cluster that responds immediately and a function that spends `costMs` on each connection. Time advances
+ * only during that work or while the function is idle. The host `dark` never responds.
  */
 const slowFunction = ({ shards, costMs }: { shards: number; costMs: number }) => {
   const seen = { now: 0, workedMs: 0, open: 0, mostOpen: 0 };
@@ -59,14 +59,14 @@ const slowFunction = ({ shards, costMs }: { shards: number; costMs: number }) =>
 
 const written = ({ local }: TouchAnswer) => local?.shards.filter(({ wrote }) => wrote).length;
 
-test('500 shards are read although that takes longer than a cache may be silent, and few connections are open at once', async () => {
+test('500 shards are read with few concurrent connections, even though this takes longer than the response timeout', async () => {
   const { seen, touch } = slowFunction({ shards: 500, costMs: 3 });
   const answer = await touch('there');
   expect([written(answer), answer.remote]).toEqual([500, { reach: 'alive', wrote: true }]);
   expect(seen.mostOpen).toBeLessThan(50);
 });
 
-test('a function that is busy with its own cache still finds a dark primary unreachable, if it had time to wait', async () => {
+test('a function that is busy with the local cache still reports a dead primary as unreachable, if it had time to wait', async () => {
   expect((await slowFunction({ shards: 500, costMs: 3 }).touch('dark')).remote).toMatchObject({ reach: 'unreachable' });
   expect((await slowFunction({ shards: 500, costMs: 20 }).touch('dark')).remote).toMatchObject({ reach: 'unknown' });
 });
@@ -83,7 +83,7 @@ test('a function that is too slow keeps the shards that answered, names the reme
   expect(untriedWrites(seen)).toContain('functionMemory');
 });
 
-test('a fence that is too slow keeps the shards that it reached, and names the remedy', async () => {
+test('a fence that is too slow keeps the shards that it reached, and mentions the remedy', async () => {
   const { world } = slowFunction({ shards: 500, costMs: 20 });
   const request = { datastore: 'sessions', target: at('here'), act: 'raise', mark: 'm', until: 15_000 };
   expect(await fenceCacheStep.inWorld(world)(request, { awsRequestId: 'r' })).toMatchObject({
@@ -92,7 +92,7 @@ test('a fence that is too slow keeps the shards that it reached, and names the r
   });
 });
 
-test('an answer that arrives while the thread works is not late', async () => {
+test('a response that arrives while the thread is busy does not count as late', async () => {
   const answer = within(
     100,
     'call',
@@ -102,7 +102,7 @@ test('an answer that arrives while the thread works is not late', async () => {
   expect(await answer).toBe('answer');
 });
 
-test.each([true, false])('with TLS %s, the memory that a number of shards needs is enough for it', (tls) => {
+test.each([true, false])('with TLS %s, the memory calculated for a number of shards is sufficient', (tls) => {
   expect([90, 91, 500].map(functionMemoryFor)).toEqual([undefined, 1769, 1769]);
   for (const shards of [1, 90, 91, 500])
     expect(lacksMemory({ access: { tls }, functionMemory: functionMemoryFor(shards) }, shards)).toBe(false);

@@ -36,7 +36,7 @@ test.each([
   expect(await open(stage(), { datastore: 'sessions', requestedBy })).toMatchObject({ trigger });
 });
 
-test('a failover refuses allowStaleDns, which belongs to a switchover', async () => {
+test('a failover rejects allowStaleDns, which belongs to a switchover', async () => {
   await expect(open(stage(), { datastore: 'sessions', allowStaleDns: true })).rejects.toThrow(/^allowStaleDns: /);
 });
 
@@ -59,7 +59,7 @@ test.each<[error: string, says: string, request: unknown]>([
 );
 
 test.each([undefined, 'YOUR NAME', ' ', 'Alarm'])(
-  'an override that may lose data needs the name of a person, and %j is none',
+  "an override that may lose data requires a person's name, which %j is not",
   async (requestedBy) => {
     const it = stage();
     const request = { datastore: 'sessions', override: ['LossAboveLimit'], ...(requestedBy && { requestedBy }) };
@@ -83,10 +83,10 @@ test('a dry run claims nothing', async () => {
 type Ending = ReturnType<typeof endedAt> | undefined;
 const endedAt = (seconds: number) => ({ state: 'ended' as const, at: new Date(ago(seconds)) });
 test.each<[claim: string, what: string, request: object, yielding: boolean, ending: Ending]>([
-  ['refused', 'it is at work', byAlarm, false, undefined],
-  ['refused', 'it is at work, and a person asks', byPerson, false, undefined],
-  ['contended', 'it waits, and an alarm asks', byAlarm, true, undefined],
-  ['held', 'it waits, and a person asks', byPerson, true, undefined],
+  ['refused', 'it is in progress', byAlarm, false, undefined],
+  ['refused', 'it is in progress, and an operator starts a run', byPerson, false, undefined],
+  ['contended', 'it is waiting, and an alarm starts a run', byAlarm, true, undefined],
+  ['held', 'it is waiting, and an operator starts a run', byPerson, true, undefined],
   ['held', 'it ended 61 s ago', byAlarm, false, endedAt(61)],
 ])('the claim is %s if another run has it and %s', async (claim, _, request, yielding, ending) => {
   const it = stage();
@@ -98,7 +98,7 @@ test.each<[claim: string, what: string, request: object, yielding: boolean, endi
 
 const automatic = arnOf('sessions-20261123T080621566Z-r3');
 
-test('a person waits for the first assessment of an automatic run, which may stop without a page', async () => {
+test('a manual run waits for the first assessment of an automatic run, which may stop without a page', async () => {
   const it = stage();
   claimedBy(automatic, { since: instant(ago(29)) })(it);
   await expect(open(it, byPerson)).rejects.toMatchObject({ name: 'ReconcileAtWork' });
@@ -111,7 +111,7 @@ test('a person waits for the first assessment of an automatic run, which may sto
   await expect(open(late, byPerson)).rejects.toMatchObject({ name: 'ReconcileAtWork' });
 });
 
-test('a person does not wait for an automatic run that has called its promotion', async () => {
+test('a manual run does not wait for an automatic run that has called its promotion', async () => {
   const it = stage();
   const claim = { owner: automatic, since: instant(now), yielding: false };
   setIncident(it.ports.journal.incidents, { claim, intent: intent(2, { owner: automatic }) });
@@ -135,7 +135,7 @@ test('an execution that opens its incident again renews its claim', async () => 
   expect(incidentOf(it)?.claim).toMatchObject({ owner: arnOf('run-1'), since: instant(now + 5000) });
 });
 
-test('of two runs at once, one gets the claim, and the other names its owner', async () => {
+test('if two runs start concurrently, one gets the claim and the other reports its owner', async () => {
   const it = stage();
   const both = await Promise.all([open(it, byAlarm, 'run-1'), open(it, byAlarm, 'run-2')]);
   expect(both.map(({ claim }) => claim).sort()).toEqual(['held', 'refused']);

@@ -21,7 +21,7 @@ test.each<[what: string, published: object, remembered: object, happen: Change]>
     () => {},
   ],
   [
-    'as SECONDARY in health',
+    'as a healthy SECONDARY',
     { ProbeRan: 1, DataArriving: 1, PrimaryReachable: 1 },
     { primaryReachedAt: now },
     (it) => {
@@ -56,10 +56,10 @@ test.each<[what: string, published: object, remembered: object, happen: Change]>
     },
   ],
   ['with no memory of the primary', { ProbeRan: 1 }, {}, ({ ports }) => ports.journal.probes.clear()],
-  ['without an answer of TouchCache', {}, {}, fails('functions.touch')],
+  ['without a response from TouchCache', {}, {}, fails('functions.touch')],
   ['without its own role', {}, {}, ({ reality }) => reality.dark.add(west)],
-  ['as PRIMARY that takes no heartbeat', {}, {}, really({ primary: west, promotion: 'refuses-writes' })],
-])('a look %s publishes %j', async (_, published, remembered, happen) => {
+  ['as a PRIMARY that does not accept the heartbeat', {}, {}, really({ primary: west, promotion: 'refuses-writes' })],
+])('a check %s publishes %j', async (_, published, remembered, happen) => {
   const it = stage();
   happen(it);
   expect(await look(it)).toEqual({ looked: 1 });
@@ -107,7 +107,7 @@ test('after an outage, PrimaryReachable waits one look for DataArriving, and no 
   expect(values(it)).toEqual({ ProbeRan: 1, DataArriving: 0, PrimaryReachable: 1 });
 });
 
-test('after a gap between two looks, the outage counts from the new look', async () => {
+test('after a gap between two checks, the outage counts from the new check', async () => {
   for (const [seconds, badSince] of [
     [130, ago(200)],
     [131, now],
@@ -119,16 +119,16 @@ test('after a gap between two looks, the outage counts from the new look', async
   }
 });
 
-/** The last look reached the primary. */
+/** The last check reached the primary. */
 const lately: Change = ({ ports }) => ports.journal.probes.set('sessions', probeMemory({ badSince: undefined }));
 const longAgo: Change = ({ ports }) => ports.journal.probes.set('sessions', probeMemory({ badSince: ago(60) }));
 test.each<[runs: number, what: string, happen: readonly Change[]]>([
-  [1, 'a bad look is followed by another one', [lately]],
+  [1, 'a failed check is followed by another one', [lately]],
   [0, 'the outage is a minute old: other runs were started for it', [longAgo]],
   [0, 'the automation switch is off', [lately, turnSwitch('off')]],
   [0, 'the automation switch is unreadable', [lately, turnSwitch('?')]],
   [0, 'data arrives', [lately, dataArrives]],
-])('Probe starts this many runs: %d, if %s', async (runs, _, happen) => {
+])('Probe starts %d runs if %s', async (runs, _, happen) => {
   const it = stage();
   for (const change of happen) change(it);
   await look(it);
@@ -191,7 +191,7 @@ test.each([
   expect(values(it)).toEqual({});
 });
 
-test('Probe looks as often in a minute as the profile says, at fixed times', async () => {
+test('Probe runs as many checks per minute as the profile specifies, at fixed times', async () => {
   const it = stage();
   it.hooks.before('functions.touch', () => really({ now: it.reality.now + 3000 })(it));
   expect(await look(it, {})).toEqual({ looked: 6 });
@@ -203,7 +203,7 @@ test('Probe looks as often in a minute as the profile says, at fixed times', asy
   expect(economy.metrics[0]).toMatchObject({ highResolution: false });
 });
 
-test('a failed look is logged, does not count as ProbeRan, and does not stop the next look', async () => {
+test('a failed check is logged, does not count as ProbeRan, and does not stop the next check', async () => {
   for (const call of ['journal.writeProbe', 'journal.readProbe']) {
     const it = stage();
     let first = true;
@@ -240,18 +240,18 @@ test('while the queue delivers, the scheduled invocation only queues the checks 
 test.each<[what: string, scheduledAt: string, happen: readonly Change[]]>([
   ['no message ever came', iso(now), []],
   ['the last message is older than 20 s', iso(now), [queuedAt(ago(21))]],
-  ['SQS refuses the messages', iso(now), [queuedAt(now), fails('queue.send')]],
+  ['SQS rejects the messages', iso(now), [queuedAt(now), fails('queue.send')]],
   ['all checks of its minute are past', iso(ago(110)), [queuedAt(now)]],
   ['its time is far ahead', iso(ago(-3600)), [queuedAt(now)]],
-  ['its time is no time', '<aws.scheduler.scheduled-time>', [queuedAt(now)]],
-])('the scheduled invocation checks for a minute by itself if %s', async (_, scheduledAt, happen) => {
+  ['its time is invalid', '<aws.scheduler.scheduled-time>', [queuedAt(now)]],
+])('the scheduled invocation runs a minute of checks itself if %s', async (_, scheduledAt, happen) => {
   const it = stage({ queueUrl });
   for (const change of happen) change(it);
   expect(await look(it, { scheduledAt })).toEqual({ looked: 6 });
   expect(memoryOf(it)?.queueSilentSince).toBe(now);
 });
 
-test('without a queue, and with economy, Probe checks at once and misses no queue', async () => {
+test('without a queue and with the economy profile, Probe checks immediately and does not report a missing queue', async () => {
   for (const [it, looked] of [
     [stage(), 6],
     [stage({ queueUrl, config: configWith({ profile: 'economy' }) }), 1],
@@ -264,12 +264,12 @@ test('without a queue, and with economy, Probe checks at once and misses no queu
 test.each<[checks: number, what: string, body: string, happen: Change]>([
   [1, 'is due', iso(now), queuedAt(ago(10))],
   [1, 'is 10 s late', iso(ago(10)), queuedAt(ago(20))],
-  [1, 'follows a note that lies in the future', iso(now), queuedAt(ago(-3600))],
+  [1, 'follows a record that lies in the future', iso(now), queuedAt(ago(-3600))],
   [0, 'is 11 s late', iso(ago(11)), queuedAt(ago(21))],
   [0, 'came before', iso(ago(3)), queuedAt(ago(3))],
   [0, 'was overtaken by the next one', iso(ago(10)), queuedAt(now)],
-  [0, 'holds no time', '{}', queuedAt(ago(10))],
-])('a message makes this many checks: %d, if it %s', async (checks, _, body, happen) => {
+  [0, 'contains no time', '{}', queuedAt(ago(10))],
+])('a message triggers %d checks if it %s', async (checks, _, body, happen) => {
   const it = stage({ queueUrl });
   happen(it);
   await look(it, { Records: [{ body }] });
@@ -278,6 +278,6 @@ test.each<[checks: number, what: string, body: string, happen: Change]>([
   if (checks > 0) expect(memoryOf(it)?.queueDueAt).toBe(Date.parse(body));
 });
 
-test('Probe looks at nothing in a Region without a member', async () => {
+test('Probe does not check anything in a Region without a member', async () => {
   expect(await look(stage({ region: outside }))).toEqual({ looked: 0 });
 });

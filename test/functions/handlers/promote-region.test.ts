@@ -40,7 +40,7 @@ const later =
   ({ reality }) =>
     Object.assign(reality, { now: reality.now + ms });
 
-test('PromoteRegion accepts the epoch and notes the call in one write, then calls once, even if it is invoked again', async () => {
+test('PromoteRegion accepts the epoch and records the call in one write, then calls once, even if it is invoked again', async () => {
   const it = stage();
   it.reality.promotion = 'ignored';
   const state = holding(it);
@@ -77,17 +77,20 @@ test('the new epoch is above every epoch that can be read', async () => {
   expect((await promote(it, state)).epoch).toEqual({ counter: 7, region: west });
 });
 
-test.each(['before', 'after'] as const)('a call that fails %s its effect is noted, and not repeated', async (when) => {
-  const it = stage();
-  it.hooks[when]('topology.promote', () => {
-    throw Object.assign(new Error('no answer'), { name: 'TimeoutError' });
-  });
-  await expect(promote(it)).rejects.toMatchObject({ name: 'TimeoutError' });
-  expect(incidentOf(it)?.intent).toMatchObject({ calledAt: instant(now) });
-  expect(it.hooks.calls.filter((call) => call === 'topology.promote')).toHaveLength(1);
-});
+test.each(['before', 'after'] as const)(
+  'a call that fails %s its effect is recorded, and not repeated',
+  async (when) => {
+    const it = stage();
+    it.hooks[when]('topology.promote', () => {
+      throw Object.assign(new Error('no answer'), { name: 'TimeoutError' });
+    });
+    await expect(promote(it)).rejects.toMatchObject({ name: 'TimeoutError' });
+    expect(incidentOf(it)?.intent).toMatchObject({ calledAt: instant(now) });
+    expect(it.hooks.calls.filter((call) => call === 'topology.promote')).toHaveLength(1);
+  },
+);
 
-test('if PromoteRegion is invoked twice at once, it calls once', async () => {
+test('if PromoteRegion is invoked twice concurrently, it makes only one call', async () => {
   const it = stage();
   const state = holding(it);
   it.reality.promotion = 'ignored';
@@ -106,12 +109,12 @@ test('if PromoteRegion is invoked twice at once, it calls once', async () => {
 
 test.each<[error: string, what: string, happen: Change]>([
   ['PlanChanged', 'data arrives again', dataArrives],
-  ['PlanChanged', 'the primary takes a write again', ({ reality }) => reality.dark.delete(east)],
+  ['PlanChanged', 'the primary accepts a write again', ({ reality }) => reality.dark.delete(east)],
   ['PlanChanged', 'the automation switch is off', turnSwitch('off')],
   ['PlanChanged', 'the automation switch is at observe', turnSwitch('observe')],
-  ['PlanChanged', 'the switch asks people first', turnSwitch('approve')],
+  ['PlanChanged', 'the automation switch requests approval first', turnSwitch('approve')],
   ['PlanChanged', 'the automation switch is unreadable', turnSwitch('perhaps')],
-  ['PlanChanged', 'somebody promoted this Region', really({ primary: west })],
+  ['PlanChanged', 'someone promoted this Region', really({ primary: west })],
   ['PlanChanged', 'Probe saw the primary once more', remember({ badSince: undefined })],
   [
     'PlanChanged',
@@ -123,7 +126,7 @@ test.each<[error: string, what: string, happen: Change]>([
   ],
   [
     'PlanChanged',
-    'somebody used up the epochs: the journal could not be read any more',
+    'someone used up the epochs: the journal could not be read any more',
     publishedAs(recordOf(east, 999_999_999_999)),
   ],
   ['ClaimLost', 'another run has the claim', claimedBy('another')],
@@ -151,7 +154,7 @@ test.each<[error: string, what: string, happen: Change]>([
   expect([it.hooks.changes, incidentOf(it)?.intent]).toEqual([[], undefined]);
 });
 
-test('evidence of 20 s is accepted, and evidence that becomes older before the call stops it', async () => {
+test('evidence that is 20 s old is accepted, but evidence that gets older before the call blocks it', async () => {
   const it = stage();
   it.hooks.before('journal.setYielding', () => later(20_000)(it));
   expect(await promote(it)).toMatchObject({ outcome: 'requested' });
@@ -164,7 +167,7 @@ test('evidence of 20 s is accepted, and evidence that becomes older before the c
 
 const byHand = (override: Run['override'] = []) => aRun({ trigger: 'manual', requestedBy: 'ada', override });
 
-test('a manual run in a Region that people promoted accepts an epoch, but calls nothing', async () => {
+test('a manual run in a manually promoted Region accepts an epoch but does not make a call', async () => {
   const it = stage();
   it.reality.primary = west;
   it.ports.journal.reconciles.set('sessions', memory(1));
@@ -183,19 +186,19 @@ const separatedBefore = (seconds: number, parts: Partial<Intent> = {}): { it: St
 };
 const separatingRun = byHand(['TargetUnfit', 'ChangeInProgress']);
 
-test('no run promotes a Region that is being separated: the note of the separation stays', async () => {
+test('no run promotes a Region that is being separated, and the separation record is kept', async () => {
   // Half an hour later, ElastiCache may still show the member as associated.
   const { it, separating } = separatedBefore(1800);
   await expect(promote(it, holding(it, separatingRun))).rejects.toMatchObject({ name: 'PlanChanged' });
   expect([it.hooks.changes, incidentOf(it)?.intent]).toEqual([[], separating]);
 });
 
-test('a separation that ElastiCache refused hinders no other run', async () => {
+test('a separation that ElastiCache rejected does not block other runs', async () => {
   const { it } = separatedBefore(10, { separateRefusedAt: instant(ago(9)) });
   expect(await promote(it, holding(it, separatingRun))).toMatchObject({ outcome: 'requested' });
 });
 
-/** People were asked as in the workflow. `answer` is the approval that the page tells them to send. */
+/** Approval was requested as in the workflow. `answer` is the approval that the page tells the operator to send. */
 const asked = async (it: Stage = stage(), run: Run = aRun(), ports: Stage['ports'] = it.ports) => {
   if (run.trigger === 'automatic') turnSwitch('approve')(it);
   const assessment = await assessHealth(ports, it.settings)({ state: holding(it, run) });
@@ -205,7 +208,7 @@ const asked = async (it: Stage = stage(), run: Run = aRun(), ports: Stage['ports
   return { it, answer, state: (approval: unknown = answer): RunState => ({ run, assessment, approval }) };
 };
 
-describe('after people approved', () => {
+describe('after an operator approved', () => {
   test('one write accepts the epoch and uses up the approval, which allows one promotion', async () => {
     const { it, state } = await asked();
     later(899_000)(it);
@@ -221,7 +224,7 @@ describe('after people approved', () => {
     expect(it.hooks.changes).toEqual(promoted);
   });
 
-  test('an approval counts while another run only waits, and not once that run is at work', async () => {
+  test('an approval is valid while another run is only waiting, but not once that run is active', async () => {
     for (const yielding of [true, false]) {
       const { it, state } = await asked();
       claimedBy('another', { yielding })(it);
@@ -240,7 +243,7 @@ describe('after people approved', () => {
         fails('functions.witness')(it);
       },
     ],
-    ['LossAboveLimit', 'the loss is not known any more', remember({ lastDelayMs: undefined })],
+    ['LossAboveLimit', 'the loss is no longer known', remember({ lastDelayMs: undefined })],
     [
       'the approval expired',
       'the answer is late',
@@ -259,7 +262,7 @@ describe('after people approved', () => {
   });
 
   test.each([{ epoch: 3 }, { action: undefined }])(
-    'a wrong answer with %j is refused, and nothing is changed',
+    'a wrong answer with %j is rejected, and nothing is changed',
     async (parts) => {
       const { it, answer, state } = await asked();
       await expect(promote(it, state({ ...answer, ...parts }))).rejects.toMatchObject({
@@ -270,7 +273,7 @@ describe('after people approved', () => {
     },
   );
 
-  test('an override that may lose data needs two people', async () => {
+  test('an override that may lose data requires a second person', async () => {
     const it = stage();
     remember({ lastDelayMs: undefined })(it);
     const run = byHand(['LossAboveLimit']);
@@ -286,12 +289,12 @@ describe('after people approved', () => {
   });
 
   /**
-   * us-west-2 is lost. us-east-1 comes first by name, which decides between equal counters if both Regions may take an
-   * epoch.
+   * us-west-2 is lost. us-east-1 sorts first by name, which breaks the tie between equal counters if both Regions can
+   * take an epoch.
    */
   test.each([
     ['never', false, false],
-    ['only while people are asked', true, false],
+    ['only while approval is requested', true, false],
     ['only at the promotion', false, true],
     ['both times', true, true],
   ])('an approval stays valid if the Parameter Store of the lost Region answers %s', async (_, first, then) => {
@@ -323,7 +326,7 @@ describe('after people approved', () => {
 describe('with three Regions', () => {
   const byPerson = aRun({ trigger: 'manual', requestedBy: 'arn:aws:iam::111122223333:user/ann' });
 
-  test('people may promote a Region that is not preferred, even if the preferred one is dark', async () => {
+  test('an operator may promote a Region that is not preferred, even if the preferred one is unreachable', async () => {
     const it = threeStage(third);
     expect(await promote(it, holding(it, byPerson))).toMatchObject({ epoch: { counter: 4, region: third } });
     const alone = threeStage(third);
@@ -351,7 +354,7 @@ describe('with three Regions', () => {
     expect(it.hooks.changes).toEqual([]);
   });
 
-  test('a Region that is not preferred never promotes itself without people', async () => {
+  test('a Region that is not preferred never promotes itself without an operator', async () => {
     const it = threeStage(third, 500);
     await expect(promote(it)).rejects.toMatchObject({ name: 'PlanChanged' });
   });

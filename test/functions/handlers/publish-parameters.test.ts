@@ -36,17 +36,21 @@ test.each<[error: string, what: string, happen: Change]>([
   ['ClaimLost', 'another run holds the lock', claimedBy('another')],
   [
     'ClaimLost',
-    'the noted call is of another run',
+    'the recorded call is of another run',
     (it) => claimedBy(aRun().execution.id)(afterCall(it, { owner: 'another' })),
   ],
-  ['SwitchedOff', 'the switch was turned off', turnSwitch('off')],
-  ['SwitchedOff', 'the switch holds no known word', turnSwitch('?')],
+  ['SwitchedOff', 'the automation switch was turned off', turnSwitch('off')],
+  ['SwitchedOff', 'the automation switch has an unknown value', turnSwitch('?')],
   ['Superseded', 'a higher epoch is published here', publishedAs(recordOf(east, 3))],
-  ['PublicationFailed', 'this Region still sees the primary of before', really({ primary: east })],
-  ['PublicationFailed', 'this Region sees no primary', ({ reality }) => reality.views.set(west, threeView('nowhere'))],
+  ['PublicationFailed', 'this Region still reports the previous primary', really({ primary: east })],
+  [
+    'PublicationFailed',
+    'this Region reports no primary',
+    ({ reality }) => reality.views.set(west, threeView('nowhere')),
+  ],
   ['AnotherRegionPromoted', 'a third Region is primary', ({ reality }) => reality.views.set(west, threeView(third))],
-  ['PublicationFailed', 'the cluster left its group and nobody called for that', really({ separated: west })],
-  ['PublicationFailed', 'its own APIs do not answer', ({ reality }) => reality.dark.add(west)],
+  ['PublicationFailed', 'the cluster left its group without a request', really({ separated: west })],
+  ['PublicationFailed', 'its own APIs do not respond', ({ reality }) => reality.dark.add(west)],
 ])('PublishParameters fails with %s and writes nothing if %s', async (name, _, happen) => {
   const it = promoted();
   happen(it);
@@ -54,7 +58,7 @@ test.each<[error: string, what: string, happen: Change]>([
   expect(it.hooks.changes).toEqual([]);
 });
 
-test('a manual run publishes even if the switch is off', async () => {
+test('a manual run publishes even if the automation switch is off', async () => {
   const it = promoted();
   turnSwitch('off')(it);
   expect(await publish(it, aRun({ trigger: 'manual' }))).toMatchObject({ version: 2 });
@@ -70,7 +74,7 @@ test('an unreadable switch fails PublishParameters with an error that is retried
   expect(it.hooks.changes).toEqual([]);
 });
 
-test('a separated cluster is published as separated if this run separated it, or if it was published so before', async () => {
+test('a separated cluster is published as separated if this run separated it, or if it was already published that way', async () => {
   const called = promoted({ separateCalledAt: instant(now) });
   really({ separated: west })(called);
   expect((await publish(called)).record).toMatchObject({ separated: true, primaryRegion: west });
@@ -90,7 +94,7 @@ test('a Region that was published as the primary before keeps its time of promot
   expect((await publish(it)).record).toMatchObject({ epoch: { counter: 2 }, promotedAt: instant(ago(999)) });
 });
 
-test('PublishParameters does not wait for a dark Region or a failed nudge', async () => {
+test('PublishParameters does not wait for an unreachable Region or a failed nudge', async () => {
   const it = promoted();
   const dark = { by: 'primaryApi', verdict: 'down', outside: true, detail: 'dark' } as const;
   const assessment = assessmentOf({ roles: { primary: east, here: 'SECONDARY', disagree: [] }, confirmations: [dark] });

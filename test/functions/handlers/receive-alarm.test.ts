@@ -52,7 +52,7 @@ test.each<[reason: string, datastore: string, given: unknown, happen: Change]>([
   ['NotConfirmed', 'sessions', event(), alarmsAre()],
   ['NotConfirmed', 'sessions', event(), alarmsAre('primary-reachable')],
   ['NotConfirmed', 'sessions', event(), ({ alarms }) => alarms.clear()],
-  // The alarm came late: this Region has taken over already.
+  // The alarm arrived late: this Region has already taken over.
   ['NotConfirmed', 'sessions', event(), publishedAs(recordOf(west, 2))],
 ])('an alarm is ignored as %s, with one log line and one metric', async (reason, datastore, given, happen) => {
   const it = stage();
@@ -65,11 +65,14 @@ test.each<[reason: string, datastore: string, given: unknown, happen: Change]>([
   ]);
 });
 
-test.each(['observe', 'approve', 'nonsense'])('an alarm starts the workflow while the switch says %s', async (word) => {
-  const it = stage();
-  turnSwitch(word)(it);
-  expect(await receive(it)).toMatchObject({ started: expect.any(String) });
-});
+test.each(['observe', 'approve', 'nonsense'])(
+  'an alarm starts the workflow while the automation switch says %s',
+  async (word) => {
+    const it = stage();
+    turnSwitch(word)(it);
+    expect(await receive(it)).toMatchObject({ started: expect.any(String) });
+  },
+);
 
 test('ReceiveAlarm fails if it cannot read the alarms or start the execution, so that Lambda delivers the event again', async () => {
   for (const call of ['executions.start', `monitoring.readAlarms ${west}`]) {

@@ -52,7 +52,7 @@ test('if several datastores wait for promotions, Reconcile invokes itself once f
   expect(started).toHaveLength(2);
 });
 
-test('the pass that a returned Region gets starts no other, so two Regions cannot start each other for ever', async () => {
+test('the pass that is started in a recovered Region does not start another, so two Regions cannot trigger each other indefinitely', async () => {
   const it = stage();
   it.reality.dark.clear();
   publishedAs(recordOf(east, 1), east)(it);
@@ -68,7 +68,7 @@ test('the pass that a returned Region gets starts no other, so two Regions canno
   expect(started).toHaveLength(1);
 });
 
-test('if the journal is unreadable in an outage, people are told every hour what to do, and when it is over', async () => {
+test('if the journal is unreadable during an outage, operators get hourly advice and a page when the outage ends', async () => {
   const it = stage();
   const take = reconcile(it.ports, it.settings);
   const minutes = async (count: number) => {
@@ -94,7 +94,7 @@ test('if the journal is unreadable in an outage, people are told every hour what
   expect(it.pages.slice(1)).toMatchObject([{ subject: 'OK: sessions in us-west-2: ServiceUnavailable resolved' }]);
 });
 
-test('a pass that has seen clients served, and then fails, does not observe a second time', async () => {
+test('a pass that fails after finding that clients can write does not observe a second time', async () => {
   const it = calm();
   const take = reconcile(it.ports, it.settings);
   fails('journal.writeReconcile')(it);
@@ -128,7 +128,7 @@ test('Reconcile does nothing in a Region without members', async () => {
   expect(await run(stage({ region: outside }))).toEqual({});
 });
 
-test('another Region gets its answer although the incident cannot be read', async () => {
+test('another Region gets a response even if the incident cannot be read', async () => {
   const { ports, settings } = stage();
   const journal = { ...ports.journal, readIncident: () => Promise.reject(new Error('the item is broken')) };
   const answer = await reconcile({ ...ports, journal }, settings)(

@@ -10,7 +10,7 @@ const assessment = assessmentOf({ target: { faults: [] } }, 'ask');
 const ask = (it: Stage, state = holding(it, aRun(), { assessment })) =>
   requestApproval(it.ports, it.settings)({ state, token: 'AQC+token==' });
 
-test('people get the commands for both answers, and the journal keeps the question without the token', async () => {
+test('the page has the commands to approve and decline, and the journal stores the request without the token', async () => {
   const it = stage();
   expect(await ask(it)).toEqual({ askedPeople: true });
   expect(it.pages).toMatchObject([
@@ -38,7 +38,7 @@ test('people get the commands for both answers, and the journal keeps the questi
   expect(it.hooks.changes).toEqual([]);
 });
 
-test('in a game day, people are asked to answer before it gives up', async () => {
+test('during a game day, the approval deadline is before the game day times out', async () => {
   const it = stage();
   const state = holding(it, aRun(), { assessment });
   const pause = { gameDay: 'g', since: instant(now), until: instant(now + 15_000), givesUpAt: instant(now + 240_000) };
@@ -50,7 +50,7 @@ test('in a game day, people are asked to answer before it gives up', async () =>
 test.each([
   ['shard 1 is dead', 'approve it. Reason given: shard 1 is dead.\n'],
   ['YOUR REASON', 'approve it.\n'],
-])('the second person reads the reason "%s" only if it is one', async (reason, line) => {
+])('the approver is shown the reason "%s" only if it is a real reason', async (reason, line) => {
   const it = stage();
   await ask(it, holding(it, aRun({ trigger: 'manual', requestedBy: 'ada', reason }), { assessment }));
   expect(it.pages[0]?.body).toContain(line);
@@ -64,7 +64,7 @@ test('a newer request replaces the previous one', async () => {
   expect(incidentOf(it)?.approval).toMatchObject({ owner: later.execution.id });
 });
 
-test('a manual run says that somebody else must approve it, and asks nobody if it has no name', async () => {
+test("a manual run says that someone else must approve it, and does not request approval without the requester's name", async () => {
   const it = stage();
   const byHand = (requestedBy?: string) => aRun({ trigger: 'manual', requestedBy, override: ['LossAboveLimit'] });
   await ask(it, holding(it, byHand('ada'), { assessment }));
@@ -74,7 +74,7 @@ test('a manual run says that somebody else must approve it, and asks nobody if i
   expect(it.pages).toHaveLength(1);
 });
 
-test('RequestApproval asks nobody without a claim or an assessment, and fails if the page is not sent', async () => {
+test('RequestApproval does not request approval without a claim or an assessment, and fails if the page is not sent', async () => {
   const it = stage();
   claimedBy('another')(it);
   await expect(ask(it, { run: aRun(), assessment })).rejects.toMatchObject({ name: 'ClaimLost' });

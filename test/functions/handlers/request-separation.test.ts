@@ -22,7 +22,7 @@ const ask = (it: Stage, parts: Partial<RunState> = {}, state = holding(it)) =>
     token: 'token-1',
   });
 
-test('RequestSeparation asks only about the separation, says what it costs, and yields the claim', async () => {
+test('RequestSeparation requests approval only for the separation, explains the consequences, and yields the claim', async () => {
   const it = stage();
   await ask(it);
   const body = it.pages[0]?.body ?? '';
@@ -43,14 +43,14 @@ test('RequestSeparation asks only about the separation, says what it costs, and 
   });
 });
 
-test('whoever starts a run without a name is asked about the separation too', async () => {
+test('an operator who starts a run anonymously is also asked to approve the separation', async () => {
   const it = stage();
   await ask(it, {}, holding(it, aRun({ trigger: 'manual', requestedBy: undefined })));
   expect(it.pages[0]?.subject).toMatch(/^APPROVE\?/);
   expect(it.pages[0]?.body).not.toContain('a different person');
 });
 
-test('RequestSeparation asks nobody unless CheckPromotion allowed it and this run has the claim', async () => {
+test('RequestSeparation requests approval only if CheckPromotion allowed it and this run has the claim', async () => {
   const it = stage();
   for (const given of [undefined, { ...check, lastResort: false }])
     await expect(ask(it, { check: given })).rejects.toMatchObject({ name: 'InvalidRequest' });

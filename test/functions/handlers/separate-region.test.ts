@@ -35,7 +35,7 @@ const request = {
   expiresAt: instant(now + 840_000),
 };
 
-/** The promotion stays in `modifying`, the primary Region is dark, and people have answered. */
+/** The promotion is stuck in `modifying`, the primary Region is unreachable, and an operator has answered. */
 const stuck = (settings: Parameters<typeof stage>[0] = {}): Stage => {
   const config = configWith({ policy: { ...sessions.policy, separation: 'approve' } });
   const it = afterCall(stage({ config, ...settings }));
@@ -48,7 +48,7 @@ const separate = (it: Stage, { run = aRun(), answer = approved }: { run?: Run; a
   separateRegion(it.ports, it.settings)({ state: { run, separationApproval: answer } });
 const called = ({ hooks }: Stage) => hooks.changes.filter((change) => change.startsWith('separate'));
 
-test('SeparateRegion notes the call and uses up the approval in one write, then calls once', async () => {
+test('SeparateRegion records the call and uses up the approval in one write, then calls once', async () => {
   const it = stuck();
   it.reality.separation = 'ignored';
   const separation = { epoch: { counter: 2, region: west }, calledAt: instant(now), approvedBy: 'ada' };
@@ -65,25 +65,28 @@ test('SeparateRegion notes the call and uses up the approval in one write, then 
   expect(called(it)).toHaveLength(1);
 });
 
-test.each(['before', 'after'] as const)('a call that fails %s its effect is noted, and not repeated', async (when) => {
-  const it = stuck();
-  it.hooks[when]('separation.separate', () => {
-    throw Object.assign(new Error('no answer'), { name: 'TimeoutError' });
-  });
-  await expect(separate(it)).rejects.toMatchObject({ name: 'TimeoutError' });
-  expect(incidentOf(it)?.intent?.separateCalledAt).toBe(instant(now));
-  expect(it.hooks.calls.filter((call) => call === 'separation.separate')).toHaveLength(1);
-});
+test.each(['before', 'after'] as const)(
+  'a call that fails %s its effect is recorded, and not repeated',
+  async (when) => {
+    const it = stuck();
+    it.hooks[when]('separation.separate', () => {
+      throw Object.assign(new Error('no answer'), { name: 'TimeoutError' });
+    });
+    await expect(separate(it)).rejects.toMatchObject({ name: 'TimeoutError' });
+    expect(incidentOf(it)?.intent?.separateCalledAt).toBe(instant(now));
+    expect(it.hooks.calls.filter((call) => call === 'separation.separate')).toHaveLength(1);
+  },
+);
 
 const failWith = (name: string) => (it: Stage) =>
   it.hooks.before('separation.separate', () => {
     throw Object.assign(new Error('no'), { name });
   });
 test.each<[isNoted: boolean, what: string, happen: Change]>([
-  [true, 'ElastiCache refuses the call', failWith('InvalidGlobalReplicationGroupStateFault')],
+  [true, 'ElastiCache rejects the call', failWith('InvalidGlobalReplicationGroupStateFault')],
   [true, 'it is never sent', (it) => it.hooks.after('journal.noteSeparation', () => really({ now: now + 25_000 })(it))],
-  [false, 'nobody knows its effect', failWith('TimeoutError')],
-])('whether the noted call had no effect is noted: %s, if %s', async (isNoted, _, happen) => {
+  [false, 'its effect is unknown', failWith('TimeoutError')],
+])('the call is recorded as having had no effect: %s, if %s', async (isNoted, _, happen) => {
   const it = stuck();
   happen(it);
   await expect(separate(it)).rejects.toThrow();
@@ -96,16 +99,16 @@ test.each<[error: string, what: string, happen: Change]>([
   ['PlanChanged', 'this Region is now PRIMARY', really({ primary: west })],
   [
     'PlanChanged',
-    'another Region sees this one as PRIMARY',
+    'another Region reports this one as PRIMARY',
     (it) => {
       it.reality.dark.clear();
       it.reality.views.set(east, groupView(west));
       it.reality.promotion = 'refuses-writes';
     },
   ],
-  ['PlanChanged', 'somebody separated it by hand', really({ separated: west })],
+  ['PlanChanged', 'someone separated it manually', really({ separated: west })],
   ['PlanChanged', 'a higher epoch is published', publishedAs(recordOf(east, 3))],
-  ['SwitchedOff', 'the switch was turned off', turnSwitch('off')],
+  ['SwitchedOff', 'the automation switch was turned off', turnSwitch('off')],
   ['ClaimLost', 'another run took over', claimedBy(arnOf('other'))],
   [
     'ClaimLost',
@@ -118,7 +121,11 @@ test.each<[error: string, what: string, happen: Change]>([
     (it) => it.hooks.after('journal.readIncident', () => really({ now: it.reality.now + 25_000 })(it)),
   ],
   ['PlanChanged', 'the approval expired', really({ now: now + 841_000 })],
-  ['PlanChanged', 'nobody was asked', (it) => setIncident(it.ports.journal.incidents, { approval: undefined })],
+  [
+    'PlanChanged',
+    'approval was not requested',
+    (it) => setIncident(it.ports.journal.incidents, { approval: undefined }),
+  ],
 ])('SeparateRegion stops with %s, and neither notes nor calls anything, if %s', async (name, _, happen) => {
   const it = stuck();
   happen(it);
@@ -142,7 +149,7 @@ test.each<[string, unknown]>([
   expect(called(it)).toEqual([]);
 });
 
-test('a manual run must be approved by somebody other than the person who started it', async () => {
+test('a manual run must be approved by someone other than the person who started it', async () => {
   const it = stuck();
   const run = aRun({ trigger: 'manual', requestedBy: 'ada' });
   await expect(separate(it, { run })).rejects.toMatchObject({ message: expect.stringContaining('someone else') });
@@ -150,7 +157,7 @@ test('a manual run must be approved by somebody other than the person who starte
   expect(called(it)).toHaveLength(1);
 });
 
-test('if nobody gave a name for a manual run, one person approves, by name', async () => {
+test('if a manual run was started anonymously, one named approver is enough', async () => {
   const it = stuck();
   const run = aRun({ trigger: 'manual', requestedBy: undefined });
   await expect(separate(it, { run, answer: { ...approved, approvedBy: 'YOUR NAME' } })).rejects.toThrow('approvedBy');

@@ -25,7 +25,7 @@ const touch = (network: Partial<CacheNetwork>, request: object = everything, sle
   return handler({ datastore: 'sessions', ...request }, { awsRequestId: 'r' });
 };
 
-test('TouchCache answers in time if every call hangs, and says that nothing answered', async () => {
+test('TouchCache returns in time if every call hangs, and reports that nothing responded', async () => {
   expect(await touch({})).toMatchObject({
     local: { reach: 'unreachable', shards: [{ role: 'unknown' }] },
     remote: { reach: 'unreachable', wrote: false },
@@ -34,7 +34,7 @@ test('TouchCache answers in time if every call hangs, and says that nothing answ
   });
 });
 
-test('a connection that opens after the answer is closed', async () => {
+test('a connection that opens after TouchCache has returned is closed', async () => {
   let connected: (connection: CacheConnection) => void = () => {};
   const late = new Promise<CacheConnection>((resolve) => {
     connected = resolve;
@@ -60,7 +60,7 @@ test.each([
   ],
   ['no such name', { cname: () => failing('ENOTFOUND'), txt: () => failing('ENOTFOUND') }, { outcome: 'absent' }],
   ['no such data', { cname: () => failing('ENODATA'), txt: () => failing('ENODATA') }, { outcome: 'absent' }],
-  ['half an answer', { cname: () => failing('ENODATA'), txt: () => failing('ETIMEOUT') }, { outcome: 'unknown' }],
+  ['half a response', { cname: () => failing('ENODATA'), txt: () => failing('ETIMEOUT') }, { outcome: 'unknown' }],
   ['a broken zone', { cname: () => failing('ESERVFAIL'), txt: () => failing('ESERVFAIL') }, { outcome: 'unknown' }],
 ])('a DNS lookup returns %s', async (_, network, expected) => {
   const answer = await touch(network, { resolve: ['sessions.example.internal'] }, never);
@@ -68,21 +68,21 @@ test.each([
   expect(answer).toMatchObject({ names: [{ name: 'sessions.example.internal', ...expected }] });
 });
 
-test('a cluster that names its shards but answers no command is unknown, not unreachable', async () => {
+test('a cluster that lists its shards but does not respond to commands is unknown, not unreachable', async () => {
   const call: CacheConnection['call'] = async (command) =>
     command === 'CLUSTER' ? [[0, 16_383, ['10.0.0.1', 6379]]] : never();
 
   const answer = await touch(
     { open: async () => ({ call, close: () => {} }) },
     { remote: { target: { ...target, cluster: true } } },
-    // The time for this part ends after the cluster has answered with its slots.
+    // The time limit for this part expires after the cluster has returned its slots.
     () => new Promise((resolve) => setImmediate(resolve)),
   );
 
   expect(answer).toMatchObject({ remote: { reach: 'unknown', wrote: false } });
 });
 
-test('TouchCache connects to the shards that the cluster names, and checks their certificates by the configured name', async () => {
+test('TouchCache connects to the shards that the cluster lists, and verifies their certificates against the configured name', async () => {
   const nodes: unknown[] = [];
   await touch(
     {

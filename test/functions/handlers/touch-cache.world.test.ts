@@ -62,7 +62,7 @@ const touch = async (request: Omit<TouchRequest, 'datastore'>) => {
   const answer = await handler({ datastore: 'sessions', ...request }, { awsRequestId: 'request-1' });
   return { ...TouchAnswer.parse(answer), lines };
 };
-/** Reads one cache both as this Region's own and as the published primary. */
+/** Reads one cache as both the local cache and the published primary. */
 const both = (target: Target) => touch({ local: { target, beat: true, canary: true }, remote: { target } });
 
 test('a primary accepts the test writes, and the keys of users stay unchanged', async () => {
@@ -112,7 +112,7 @@ test.each([
   ['a Region that is too long', ['SET', primaryKey, `9 us-${'w'.repeat(35)}-2`], {}, '5 us-west-2'],
   ['a list', ['RPUSH', primaryKey, '9 us-west-2'], {}, '5 us-west-2'],
 ])(
-  'the key is raised for good and never lowered, with the documented rights: it held %s',
+  'with the documented permissions, the key is raised permanently and never lowered: it contained %s',
   async (_, [name = '', ...args], before, after) => {
     const { port, client } = await server();
     await client.call(name, ...args);
@@ -129,7 +129,7 @@ test.each([
   },
 );
 
-test('under the last counter, the key takes any Region', async () => {
+test('at the highest counter, the key accepts any Region', async () => {
   const { port, client } = await server();
   await client.set(primaryKey, '999999999999 us-west-2');
   await announcementAt(at(port), { counter: 999_999_999_999, region: 'us-east-1' });
@@ -143,7 +143,7 @@ test.each([
   ['17 MiB', ofSize(17)],
   ['9 MiB, which together are more than a connection may receive', ofSize(9)],
   ['a list', ['RPUSH', 'x']],
-  ['bytes that look like answers', ['SET', '\r\n$99999999\r\n\xff\0', 'EX', '60']],
+  ['bytes that look like replies', ['SET', '\r\n$99999999\r\n\xff\0', 'EX', '60']],
   ['the highest count', ['SET', `{"writtenAt":1,"count":${Number.MAX_SAFE_INTEGER}}`]],
   ['a time in the far future', ['SET', '{"writtenAt":9000000000000000,"count":7}']],
 ])(
@@ -163,7 +163,7 @@ test.each([
     expect(await check(west(5))).toEqual([{ ...healthy, heartbeat, announcement: { epoch: west(5) } }]);
     expect([await client.get(primaryKey), await client.ttl(primaryKey)]).toEqual(['5 us-west-2', -1]);
     expect(await client.ttl(heartbeatKey)).toBe(-1);
-    // A count that began again would be paged as a loss of all keys.
+    // A count that restarted would be paged as a loss of all keys.
     expect(JSON.parse(String(await client.get(heartbeatKey))).count).toBeGreaterThan(1e8);
     await eventually(async () => expect(await client.info('clients')).toContain('connected_clients:1\r'));
   },
@@ -182,7 +182,7 @@ test('if the server does not even begin to send a large value, the next check re
   expect(await client.info('commandstats')).not.toContain('strlen');
 });
 
-test('a login that may not use the key is told so, and the shard counts as healthy', async () => {
+test('a user without permission for the key gets an error, and the shard counts as healthy', async () => {
   const { port, client } = await server();
   await client.call('ACL', 'SETUSER', 'default', 'resetkeys', '~failover:heartbeat:*');
   expect(await announcementAt(at(port), west(5))).toEqual([{ refusal: 'NOPERM' }]);
@@ -194,18 +194,21 @@ test.each([
   [true, 'SET', ['ElastiCacheMasterReplicationTimestamp']],
   [false, 'SET', ['leaderboard']],
   [false, 'SET', ['ElastiCacheMasterReplicationTimestamp', 'leaderboard']],
-])('the key is no data, even without the setting: empty is %s after %s, beside %j', async (isEmpty, command, keys) => {
-  const { port, client } = await server();
-  await client.call(command, primaryKey, '1 us-east-1');
-  for (const key of keys) await client.set(key, '1');
-  await both(at(port));
+])(
+  'the key does not count as data, even without the setting: empty is %s after %s, alongside %j',
+  async (isEmpty, command, keys) => {
+    const { port, client } = await server();
+    await client.call(command, primaryKey, '1 us-east-1');
+    for (const key of keys) await client.set(key, '1');
+    await both(at(port));
 
-  const { shards = [] } = (await touch({ local: { target: at(port), beat: false, canary: false } })).local ?? {};
-  expect(shards[0]).not.toHaveProperty('announcement');
-  expect(lostKeys(shards, { calledAt: new Date(0).toISOString(), now: 0 }) !== undefined).toBe(isEmpty);
-});
+    const { shards = [] } = (await touch({ local: { target: at(port), beat: false, canary: false } })).local ?? {};
+    expect(shards[0]).not.toHaveProperty('announcement');
+    expect(lostKeys(shards, { calledAt: new Date(0).toISOString(), now: 0 }) !== undefined).toBe(isEmpty);
+  },
+);
 
-test('a replica is alive, shows the heartbeat and stream of its primary, and refuses writes', async () => {
+test('a replica is alive, shows the heartbeat and stream of its primary, and rejects writes', async () => {
   const primary = await server();
   const replica = await server('--replicaof', `127.0.0.1 ${primary.port}`);
   await both(at(primary.port));
@@ -219,9 +222,13 @@ test('a replica is alive, shows the heartbeat and stream of its primary, and ref
 });
 
 test.each<[reach: string, what: string, port: () => Promise<number>]>([
-  ['unreachable', 'nobody listens', freePort],
-  ['unreachable', 'the server takes connections and says nothing', () => listener(() => {})],
-  ['unknown', 'something else than Redis answers', () => listener((it) => it.end('HTTP/1.1 400 Bad Request\r\n\r\n'))],
+  ['unreachable', 'nothing is listening', freePort],
+  ['unreachable', 'the server accepts connections but never responds', () => listener(() => {})],
+  [
+    'unknown',
+    'something other than Redis responds',
+    () => listener((it) => it.end('HTTP/1.1 400 Bad Request\r\n\r\n')),
+  ],
 ])('the cache is %s if %s', async (reach, _, port) => {
   const began = performance.now();
   const { local, remote } = await both(at(await port()));
@@ -230,7 +237,7 @@ test.each<[reach: string, what: string, port: () => Promise<number>]>([
   expect(performance.now() - began).toBeLessThan(4500);
 });
 
-test('a server that refuses a command is alive, and no password is logged', async () => {
+test('a server that rejects a command is alive, and no password is logged', async () => {
   const { port, client } = await server();
   await client.config('SET', 'requirepass', 'hunter2');
   const withPassword = (password: string) => both(at(port, { credentials: { password } }));
@@ -246,12 +253,12 @@ test('a server that refuses a command is alive, and no password is logged', asyn
   expect(narrow.local?.shards).toMatchObject([{ role: 'master', wrote: true, refusal: 'NOPERM' }]);
 
   await client.config('SET', 'maxclients', '1');
-  // Redis may refuse the client before or after its first command, so this is tried several times.
+  // Redis may reject the client before or after its first command, so this is tried several times.
   for (let look = 0; look < 5; look += 1)
     expect((await both(at(port))).remote).toMatchObject({ reach: 'alive', refusal: 'MAXCLIENTS' });
 });
 
-test('a refused login leaves no connection open, or the checks would fill the cache', async () => {
+test("an authentication failure does not leave a connection open, because the checks would exhaust the cache's connections", async () => {
   const { port, client } = await server();
   await client.config('SET', 'requirepass', 'hunter2');
   expect((await both(at(port, { credentials: { password: 'swordfish' } }))).remote).toMatchObject({
@@ -260,7 +267,7 @@ test('a refused login leaves no connection open, or the checks would fill the ca
   await eventually(async () => (await client.info('clients')).includes('connected_clients:1\r'));
 });
 
-test('with cluster mode, every shard is checked; a lost shard takes no write, and the cluster stays alive', async () => {
+test('with cluster mode, every shard is checked; a lost shard does not accept writes, and the cluster stays alive', async () => {
   const one = await clusterNode();
   const two = await clusterNode();
   await one.client.call('CLUSTER', 'ADDSLOTSRANGE', 0, 8191);

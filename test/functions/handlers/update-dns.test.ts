@@ -23,7 +23,7 @@ test('UpdateDns changes the record and its epoch in one batch, and a retry chang
   expect(it.hooks.changes).toEqual([led]);
 });
 
-test('a batch that the SDK repeats after a lost answer counts as done', async () => {
+test('a batch that the SDK retries after a lost response counts as done', async () => {
   const it = promoted();
   const { records } = it.ports;
   const change: typeof records.change = async (zone, batch) => {
@@ -59,17 +59,17 @@ const editedBy =
   };
 test.each<[error: string, what: string, happen: Change]>([
   ['ClaimLost', 'another run holds the lock', claimedBy('another')],
-  ['SwitchedOff', 'the switch was turned off', turnSwitch('off')],
-  ['PublicationFailed', 'this Region still sees the primary of before', really({ primary: east })],
+  ['SwitchedOff', 'the automation switch was turned off', turnSwitch('off')],
+  ['PublicationFailed', 'this Region still reports the previous primary', really({ primary: east })],
   ['AnotherRegionPromoted', 'a third Region is primary', ({ reality }) => reality.views.set(west, threeView(third))],
   ['Superseded', 'the zone has a higher epoch', editedBy(epochRecord, `"3 ${east}"`)],
   [
     'RecordConflict',
-    'somebody edits the record between the reading and the change',
+    'someone edits the record between the reading and the change',
     (it) => it.hooks.before('records.change', () => editedBy(record, 'by.hand.example.com')(it)),
   ],
   ['ServiceUnavailable', 'Route 53 cannot be read', fails('records.read')],
-  ['ServiceUnavailable', 'Route 53 takes no change', fails('records.change')],
+  ['ServiceUnavailable', 'Route 53 rejects the change', fails('records.change')],
 ])('UpdateDns fails with %s and changes nothing if %s', async (name, _, happen) => {
   const it = promoted();
   happen(it);
@@ -80,7 +80,7 @@ test.each<[error: string, what: string, happen: Change]>([
 const refuge = (changes: Partial<typeof takeover> = {}) =>
   promoted({ config: configWith({ dns: { ...Object(withTakeover.dns), takeover: { ...takeover, ...changes } } }) });
 
-test('the refuge raises its flag at the first failure of the change, and the error says so', async () => {
+test('the takeover Region raises its flag when the change first fails, and the error says so', async () => {
   const it = refuge();
   fails('records.read')(it);
   const message = expect.stringMatching(/^\[FlagRaised\] /);
@@ -90,12 +90,12 @@ test('the refuge raises its flag at the first failure of the change, and the err
 
 const down = fails('records.read');
 test.each<[what: string, Stage, Change]>([
-  ['another Region is the refuge', refuge({ region: third }), down],
+  ['another Region is the takeover Region', refuge({ region: third }), down],
   ['the configured endpoint is wrong', refuge({ endpoint: endpointOf(east) }), down],
   ['the zone has a higher epoch', refuge(), editedBy(epochRecord, `"3 ${east}"`)],
   ['S3 fails too', refuge(), (it) => [down, fails('flags.raise')].map((happen) => happen(it))],
   [
-    'the switch was turned off meanwhile',
+    'the automation switch was turned off meanwhile',
     refuge(),
     (it) => {
       it.hooks.before('records.read', () => turnSwitch('off')(it));

@@ -47,7 +47,7 @@ const fence = {
 const switchedOver = { publication: done, check: { done: true, epoch: record.epoch, detail: '', fence } };
 
 test.each([
-  [2, 'proven all the same', undefined],
+  [2, 'proven anyway', undefined],
   [99, 'not proven', expect.stringContaining('could not be checked')],
 ])('if FenceCache fails %d times, the switchover is %s', async (times, _, broken) => {
   const it = published();
@@ -68,7 +68,7 @@ test('a switchover is not verified if the new primary fails while the fence is b
   await expect(verify(it, switchedOver)).rejects.toMatchObject({ name: 'VerificationFailed' });
 });
 
-test("a switchover is not proven if one shard of the new primary lacks the old primary's last write", async () => {
+test("a switchover is not proven if one shard of the new primary is missing the old primary's last write", async () => {
   const it = published();
   const shards = [true, false].map((marked, shard) => ({ shard: String(shard), role: 'master' as const, marked }));
   const ports = { ...it.ports, functions: { ...it.ports.functions, fence: async () => ({ shards }) } };
@@ -83,10 +83,10 @@ test('VerifyCutover fails with the reason if the parameters were not published',
 });
 
 test.each<[string, Change]>([
-  ['the parameter holds something else', publishedAs(recordOf(west, 3))],
+  ['the parameter contains a different value', publishedAs(recordOf(west, 3))],
   ['the parameter is gone', ({ ports }) => ports.parameters.remove(west, endpointParameter)],
   ['the parameter cannot be read', ({ reality }) => reality.dark.add(west)],
-  ['the write is refused', really({ promotion: 'refuses-writes' })],
+  ['the write is rejected', really({ promotion: 'refuses-writes' })],
   ['TouchCache fails', fails('functions.touch')],
   ['the secret cannot be read', fails('secrets.credentials')],
 ])('VerifyCutover fails with VerificationFailed, which is retried, if %s', async (_, happen) => {

@@ -19,7 +19,7 @@ const event = (parts: object = {}, alarmData: object = {}) => ({
 const at = (timestamp: string) => event({}, { state: { value: 'ALARM', timestamp } });
 const ask = (given: unknown) => triggerOf(given, { config, region: west });
 
-test('an alarm of this product in state ALARM names the datastore and the time of its transition', () => {
+test("one of this product's alarms in the ALARM state identifies the datastore and the time of the transition", () => {
   expect(ask(event())).toEqual({ datastore: 'sessions', since: new Date('2026-11-23T11:59:30.123Z') });
 });
 
@@ -41,9 +41,9 @@ test.each<[because: string, what: string, given: unknown]>([
   ['UnknownAlarm', 'an ARN that only ends like ours', event({ alarmArn: `x${arnOf(name)}` })],
   ['UnknownAlarm', 'a datastore that is not configured', event({}, { alarmName: 'failover-carts-primary-down' })],
   ['UnknownAlarm', 'a child of our alarm', event({ alarmArn: arnOf(child) }, { alarmName: child })],
-  ['UnknownAlarm', 'a name of the prototype', event({}, { alarmName: 'failover-constructor-primary-down' })],
+  ['UnknownAlarm', 'the name of a prototype member', event({}, { alarmName: 'failover-constructor-primary-down' })],
   ['NotInAlarm', 'OK', event({}, { state: { value: 'OK', timestamp: '2026-11-23T11:59:30Z' } })],
-  ['Unparsable', 'a timestamp that is none', at('yesterday')],
+  ['Unparsable', 'a timestamp that is invalid', at('yesterday')],
   ['Unparsable', 'a day that does not exist', at('2026-19-99T11:59:30Z')],
   ['Unparsable', 'a year of six digits', at('+002026-11-23T11:59:30Z')],
   ['Unparsable', 'text after the timestamp', at('2026-11-23T11:59:30Z\u0000 or so')],

@@ -9,7 +9,11 @@ const stopped = { data: data('stopped') };
 
 test.each<[answer: object, what: string, signs: Partial<Signs>]>([
   [{ state: 'unknown' }, 'nothing is known', {}],
-  [{ state: 'served' }, 'a write passes, and only replication is broken', { ...stopped, write: write('passedThere') }],
+  [
+    { state: 'served' },
+    'a write succeeds, and only replication is broken',
+    { ...stopped, write: write('passedThere') },
+  ],
   [{ state: 'served', isDoubtful: true }, 'data arrived, and no write was attempted', { data: data('arriving') }],
   [
     { state: 'served', isDoubtful: true },
@@ -18,22 +22,22 @@ test.each<[answer: object, what: string, signs: Partial<Signs>]>([
   ],
   [{ state: 'unserved', refusal: 'OOM' }, 'the cache is full', { write: { ...write('refused'), refusal: 'OOM' } }],
   [{ state: 'unknown' }, 'another cluster may serve', { write: write('refused'), elsewhere: 'the record differs' }],
-  [{ state: 'unserved' }, 'the witness confirms a dark Region', { ...stopped, api: 'dark' }],
-  [{ state: 'unknown' }, 'a link is cut, or a Region lost', { ...stopped, api: 'darkHere' }],
+  [{ state: 'unserved' }, 'the witness confirms an unreachable Region', { ...stopped, api: 'dark' }],
+  [{ state: 'unknown' }, 'there is a network partition or a Region outage', { ...stopped, api: 'darkHere' }],
   [{ state: 'unknown' }, 'a write fails in the Region itself', { ...stopped, write: write('inconclusive') }],
-  [{ state: 'unserved', where: west }, 'only this network is cut off', { ...stopped, write: write('cutOff') }],
+  [{ state: 'unserved', where: west }, 'only this network is isolated', { ...stopped, write: write('cutOff') }],
   [
     { state: 'unknown' },
-    'clients fail beside a write that passes there',
+    'clients fail although a write succeeds in that Region',
     { ...stopped, write: write('passedThere'), api: 'dark', clients: 'failing' },
   ],
-])('the answer is %j if %s', (answer, _, signs) => {
+])('the result is %j if %s', (answer, _, signs) => {
   const { writer, ...found } = judged(signs);
   expect(found).toEqual({ ...answer, detail: expect.any(String) });
   expect(writer !== undefined).toBe(found.state === 'served' && !found.isDoubtful);
 });
 
-/** Every value of every sign. */
+/** Every value of every signal. */
 const values = {
   write: (['passed', 'passedThere', 'refused', 'cutOff', 'inconclusive'] as const).map(write),
   data: (['arriving', 'stopped', 'unknown'] as const).map(data),
@@ -52,13 +56,13 @@ const certainty = (signs: Partial<Signs>): number => {
   return state === 'unknown' ? 0 : where ? 1 : 2;
 };
 
-/** Two signs that cannot both be right, so that neither is believed. */
+/** Two signals that contradict each other, so neither is trusted. */
 const areContradicting = ({ write: seen, data: flow, api, clients }: Partial<Signs>): boolean =>
   (seen?.outcome === 'passedThere' && clients?.startsWith('failing') === true) ||
   (seen?.outcome === 'refused' && flow?.verdict === 'arriving') ||
   (api === 'dark' && clients === 'fine');
 
-test('less evidence never makes the answer more certain, unless two signs contradicted each other', () => {
+test('less evidence never makes the result more certain, unless two signals contradicted each other', () => {
   const surer = everyCombination
     .filter((signs) => !areContradicting(signs))
     .flatMap((signs) =>
@@ -69,7 +73,7 @@ test('less evidence never makes the answer more certain, unless two signs contra
   expect(surer).toEqual([]);
 });
 
-test('"served" always has a write or arriving data behind it, and "unserved" a failure that was seen', () => {
+test('"served" always requires a write or arriving data, and "unserved" requires an observed failure', () => {
   for (const signs of everyCombination) {
     const { outcome = '' } = signs.write ?? {};
     const isProven = outcome.startsWith('passed') || signs.data?.verdict === 'arriving';

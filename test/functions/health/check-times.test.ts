@@ -11,7 +11,7 @@ test.each<[timer: Timer, before: ProbeMemory | undefined, remembered: object]>([
   [{ by: 'fallback' }, silent, { queueDueAt: ago(400), queueSilentSince: ago(300) }],
   [{ by: 'fallback' }, undefined, { queueSilentSince: now }],
   [{ by: 'probe' }, silent, { queueDueAt: ago(400) }],
-])('the queue counts as silent only from one check of the fallback to the next: %j', (timer, before, remembered) => {
+])('the queue counts as silent only from one fallback check to the next: %j', (timer, before, remembered) => {
   expect(rememberTimer(before, { timer, at: now })).toEqual(remembered);
 });
 
@@ -20,6 +20,6 @@ test.each<[since: number | undefined, memory: ProbeMemory | undefined]>([
   [undefined, { ...silent, lookedAt: ago(1) }],
   [undefined, probeMemory()],
   [undefined, undefined],
-])('a fallback lasts once it has checked for five minutes: %j', (since, memory) => {
+])('a fallback counts as persistent once it has been checking for five minutes: %j', (since, memory) => {
   expect(lastingFallbackSince(memory)).toBe(since);
 });

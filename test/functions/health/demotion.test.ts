@@ -10,11 +10,11 @@ const twoShards = { ...memberView(east, 'SECONDARY'), shards: ['1', '2'].map((id
 
 test.each<[what: string, second: Partial<ShardReading>[], isDone: boolean, writable: string[]]>([
   ['is a replica', [{}], true, []],
-  ['says master, and answers READONLY', [{ role: 'master', refusal: 'READONLY' }], true, []],
-  ['takes a write', [{ shard: 'b', role: 'master', wrote: true }], false, ['b']],
+  ['reports master, but returns READONLY', [{ role: 'master', refusal: 'READONLY' }], true, []],
+  ['accepts a write', [{ shard: 'b', role: 'master', wrote: true }], false, ['b']],
   ['is a full master', [{ role: 'master', refusal: 'OOM' }], false, []],
-  ['does not answer', [], false, []],
-])('a demotion needs the word of every shard: the second one %s', (_, second, isDone, writable) => {
+  ['does not respond', [], false, []],
+])('a demotion must be confirmed by every shard: the second one %s', (_, second, isDone, writable) => {
   expect(demotionOf([{}, ...second].map(shardLook), twoShards)).toEqual({ isDone, writable });
 });
 
@@ -24,7 +24,7 @@ const changing = (probe: Partial<ProbeMemory>): Facts => ({
 });
 
 test.each<[boolean, string, Facts]>([
-  [true, 'no change is under way', {}],
+  [true, 'no change is in progress', {}],
   [false, 'its Region is PRIMARY', { own: seen(west) }],
   [false, 'it may be the one that is promoted', changing({})],
   [true, 'it was the primary at the last check', changing({ role: 'PRIMARY' })],
@@ -42,8 +42,8 @@ test.each<[string | undefined, string, topic: string, Facts]>([
   [east, 'its API and its parameter follow', 'over', {}],
   [undefined, 'its API does not', 'over', { other: seen(east) }],
   [undefined, 'its parameter does not', 'over', { theirs: recordOf(east, 1) }],
-  [undefined, 'people know that it follows', 'follows', {}],
-])('the replaced Region whose nodes are asked is %s, if %s', (region, _, topic, facts) => {
+  [undefined, 'operators know that it follows', 'follows', {}],
+])('the replaced Region whose nodes are checked is %s, if %s', (region, _, topic, facts) => {
   const outage = { since: instant(now), told: [{ topic, at: instant(now) }], replaced: east, revision: 1 };
   const rest = { incident: { datastore: 'sessions', outage } };
   expect(returnedRegion(observation({ other: seen(west), theirs: recordOf(west, 2), rest, ...facts }))).toBe(region);

@@ -33,7 +33,7 @@ const gapsAfter = (story: string): Gaps | undefined =>
 
 test.each([
   [true, 'three gaps last two minutes in all', 'xxxx-dddd?ffff-'],
-  [true, 'its own Region sees them', 'oooo-hhhh-oooo-'],
+  [true, 'its own Region reports them', 'oooo-hhhh-oooo-'],
   [true, 'there are eight short gaps', 'x-'.repeat(8)],
   [true, 'one shard fails three times', 'aaaa-'.repeat(3)],
   [false, 'the shards fail in turn', 'aaaa-bbbb-aaaa-bbbb-'],
@@ -46,10 +46,10 @@ test.each([
   expect(isFlapping(gapsAfter(story)?.times ?? [])).toBe(expected);
 });
 
-test('a calm primary adds nothing to the journal', () => {
+test('a stable primary adds nothing to the journal', () => {
   expect(gapsAfter('?--')).toBeUndefined();
 });
 
-test('a gap that lasts has no end', () => {
+test('an ongoing gap has no end time', () => {
   expect(['-', 'x', 'x-x'].map((story) => lastGapEnd(gapsAfter(story)))).toEqual([0, 0, 10_000]);
 });

@@ -21,7 +21,7 @@ import {
 const lost = { ...reportOf(east), group: dark, published: dark, probe: dark, incident: dark };
 const stopped = { shards: [{ shard: '0', heartbeatMovedAt: now - 60_000 }], badSince: now - 50_000 };
 
-/** A full cache: its offset still moves with every ping of a replica, but its heartbeat does not. */
+/** A full cache: its offset still advances with every replica ping, but its heartbeat does not. */
 const full = {
   shards: [{ shard: '0', readAt: now - 5000, heartbeatMovedAt: now - 1_800_000, offsetMovedAt: now - 5000 }],
 };
@@ -30,7 +30,7 @@ const refusedAt = (msAgo: number) => ({
   shards: [{ shard: '0', offsetMovedAt: now - 5000, unwritable: { from: now - 60_000, to: now - msAgo } }],
 });
 
-/** Clients are led to us-west-2. */
+/** Clients are pointed to us-west-2. */
 const ledWest = {
   ...reportOf(west),
   published: answered(recordOf(west)),
@@ -52,7 +52,7 @@ test.each([
   ['unknown', 'no test write succeeded in us-east-1', [reportOf(east, { shards: stopped.shards })]],
   ['served', 'data arrived from us-east-1', [reportOf(west), { ...lost, group: reportOf(east).group }]],
   ['unserved', 'no data has arrived for 60 s', [lost, reportOf(west, stopped)]],
-  // What a secondary saw some seconds ago proves nothing if the primary's Region does not answer.
+  // A secondary's observation from a few seconds ago proves nothing if the primary Region is not responding.
   ['unknown', 'us-east-1 is unreachable from here', [lost, reportOf(west)]],
   ['unknown', 'no health check has run recently', [reportOf(east, { lookedAt: now - 90_000 })]],
   [
@@ -60,7 +60,7 @@ test.each([
     'us-west-2 is taking over from us-east-1',
     [reportOf(east), { ...reportOf(west), incident: answered(takingOver) }],
   ],
-  // People promoted us-west-2, and ElastiCache does not show it yet.
+  // An operator promoted us-west-2, and ElastiCache does not show it yet.
   [
     'unknown',
     'its changes may be local writes',
@@ -79,7 +79,7 @@ test.each([
   ['unknown', 'no data has arrived for 60 s', [reportOf(west, { ...stopped, badSince: undefined })]],
   ['unserved', 'is taking over', [lost, noting(west, { outage: { since: instant, told: [], revision: 1 } })]],
   ['served', 'data arrived', [noting(west, { intent: { ...intent, refusedAt: instant } })]],
-  // The heartbeat of a new primary has not moved yet.
+  // A new primary's heartbeat has not advanced yet.
   [
     'served',
     'a test write to us-east-1 succeeded',
@@ -95,7 +95,7 @@ test.each([
 const memberless = answered({ status: 'modifying', members: [] });
 test.each([
   ['unknown', 'cannot read the Global Datastore', [{ ...reportOf(west), group: dark }]],
-  ['unknown', 'sees no primary during a change', [{ ...reportOf(west), group: memberless }]],
+  ['unknown', 'reports no primary during a change', [{ ...reportOf(west), group: memberless }]],
   [
     'served',
     'has no readable parameter',
@@ -117,7 +117,7 @@ test.each([
   expect(whoCanWrite(signsOfProbes(reports, { datastore, now })).state).toBe(state);
 });
 
-test('a Region whose cache is ahead of the API counts as the primary, and only by its own journal', () => {
+test('a Region whose cache is ahead of the API counts as the primary, but only according to its own journal', () => {
   const lagging = valueIfAnswered(ledWest.group) as GroupView;
   const stateWith = (parts: Partial<Intent>) => {
     const incident = {
@@ -151,10 +151,10 @@ test.each<[string, string, Partial<Intent>, object?]>([
   [west, 'the run has not seen a write yet', {}],
   [east, 'they showed more than a minute ago', { verifiedAt: before }],
   [east, 'it was a failover', { kind: 'promote' }],
-  [east, 'the call was refused', { refusedAt: instant }],
-  [east, 'the old Region sees no change under way', {}, { group: viewOf(east, 'available') }],
+  [east, 'the call was rejected', { refusedAt: instant }],
+  [east, 'the old Region reports no change in progress', {}, { group: viewOf(east, 'available') }],
   [east, 'the old Region has made a newer call', {}, { incident: wayBack }],
-])('after a switchover, the old Region counts as naming %s if %s', (primary, _, parts, old = {}) => {
+])('after a switchover, the old Region counts as pointing to %s if %s', (primary, _, parts, old = {}) => {
   const incident = answered({ datastore: 'sessions', intent: { ...intent, kind: 'switchover' as const, ...parts } });
   const reports = [
     { ...reportOf(east), group: viewOf(east), ...old },
@@ -166,7 +166,7 @@ test.each<[string, string, Partial<Intent>, object?]>([
 test.each([
   ['served', 'the run has verified the new primary', { verifiedAt: instant, publishedAt: instant }],
   ['unknown', 'the journal has no test write', { publishedAt: instant }],
-])('checks from before a failover say nothing of the new primary: clients are %s if %s', (state, _, progress) => {
+])('checks from before a failover do not apply to the new primary: clients are %s if %s', (state, _, progress) => {
   const members = [{ region: west, replicationGroupId: west, role: 'PRIMARY', status: 'associated' }];
   const following = (region: string) => ({
     ...reportOf(west, { ...stopped, primaryReachedAt: now - 55_000 }),
@@ -177,7 +177,7 @@ test.each([
   expect(whoCanWrite(signs).state).toBe(state);
 });
 
-test('a primary that could not read its role in one check is not called new', () => {
+test('a primary that could not read its role in one check is not reported as new', () => {
   const signs = signsOfProbes([reportOf(east, { role: 'unknown' })], { datastore, now });
   expect(whoCanWrite(signs).detail).not.toContain('new primary');
 });

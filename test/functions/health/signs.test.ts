@@ -15,7 +15,7 @@ import { answered, primaryLost, probeMemory, recordOf, shardLook, touchAnswer } 
 import { ago, east, endpointOf, groupView, instant, now, sessions, west } from '../../support/sessions.ts';
 import { lostForThird, third, threeView } from '../../support/three-regions.ts';
 
-/** How a refusal of our test write by the published primary is weighed. */
+/** Builds the confirmation for a test write that the published primary rejected. */
 const refusing = (refusal: string) =>
   assessTestWrite(primaryLost({ touch: answered(touchAnswer({ remote: { reach: 'alive', wrote: false, refusal } })) }));
 const arriving: Partial<Evidence> = {
@@ -32,15 +32,15 @@ test.each<[state: Availability['state'], what: string, facts: Partial<Evidence>]
     'data arrives, and the last write that was answered failed',
     { ...arriving, confirmations: [], hasUnwritableShard: true },
   ],
-  ['unserved', 'data arrives, and the primary refuses writes', { ...arriving, confirmations: [refusing('READONLY')] }],
+  ['unserved', 'data arrives, and the primary rejects writes', { ...arriving, confirmations: [refusing('READONLY')] }],
   [
     'unknown',
-    'data arrives, the published primary refuses writes, and the request names another one',
+    'data arrives, the published primary rejects writes, and the request specifies another one',
     { ...arriving, confirmations: [refusing('READONLY')], roles: { ...justPromotable.roles, requested: east } },
   ],
   [
     'unknown',
-    'a write passes, but in the cache of a parameter that does not name the primary of the request',
+    "a write succeeds, but through a parameter that does not point to the request's primary",
     {
       ...arriving,
       confirmations: [confirmation('ownReach', 'up')],
@@ -54,7 +54,7 @@ test.each<[state: Availability['state'], what: string, facts: Partial<Evidence>]
   ],
   [
     'unknown',
-    'the primary of this parameter refuses writes, and another Region has since published itself',
+    'the primary of this parameter rejects writes, and another Region has since published itself',
     { confirmations: [refusing('READONLY')], highestEpoch: { counter: 2, region: third } },
   ],
   [
@@ -62,11 +62,15 @@ test.each<[state: Availability['state'], what: string, facts: Partial<Evidence>]
     'data arrives while another Region may be taking over',
     { ...arriving, confirmations: [], change: { status: 'modifying', since: now } },
   ],
-  ['served', 'data arrives, and the primary refuses our login', { ...arriving, confirmations: [refusing('NOAUTH')] }],
+  [
+    'served',
+    'data arrives, and the primary rejects our credentials',
+    { ...arriving, confirmations: [refusing('NOAUTH')] },
+  ],
   ['unknown', 'nothing arrives, and clients are fine', { confirmations: clientsFine }],
   [
     'unknown',
-    'the same beside an API that fails',
+    'the same alongside an API that fails',
     { confirmations: [...clientsFine, confirmation('primaryApi', 'down')] },
   ],
 ])('clients are %s: %s', (state, _, facts) => {
@@ -132,7 +136,7 @@ test.each<[isDoubtful: boolean, ...Parameters<typeof confirmation>]>([
   [true, 'clientView', 'down'],
   [true, 'ownReach', 'unknown'],
   [false, 'ownReach', 'up'],
-])('data that arrived is doubted as a proof of service: %s, if %s is %s', (isDoubtful, ...seen) => {
+])('arriving data is treated as uncertain evidence that clients can write: %s, if %s is %s', (isDoubtful, ...seen) => {
   const availability = whoCanWrite(signsOf({ ...justPromotable, ...arriving, confirmations: [confirmation(...seen)] }));
   expect([availability.state, availability.isDoubtful === true]).toEqual(['served', isDoubtful]);
 });
@@ -172,14 +176,14 @@ test.each<[Availability['state'], string, LaterChecks, Partial<Evidence>]>([
     outOfMemory,
   ],
   ['unknown', 'the cache is no longer full', checked({ badSince: undefined }), outOfMemory],
-  ['unknown', 'the checks have failed anew', checked({ badSince: later - 1000 }), {}],
+  ['unknown', 'the checks have failed again', checked({ badSince: later - 1000 }), {}],
   ['unknown', 'the checks have stopped', checked({ lookedAt: later - 100_000 }), {}],
   ['unknown', 'this Region was promoted', checked({ role: 'PRIMARY' }), {}],
   ['unknown', 'the journal was not read', {}, {}],
   ['unknown', 'it was not known then either', checked(), { confirmations: [] }],
   [
     'unknown',
-    "the primary's Region is back behind a cut link",
+    "the primary's Region is back during a network partition",
     { ...checked(), outage: { ...outage, worst: { gravity: 4, since: outage.since, easedSince: instant(later) } } },
     {},
   ],
@@ -197,7 +201,7 @@ test.each<[string, Partial<ProbeMemory>, Partial<Evidence>]>([
   expect(whoCanWrite(signsAtClose(assessmentOf(facts), close)).detail).toContain(`(last check at ${timeOf(lookedAt)})`);
 });
 
-test('a write to the published primary proves service, although this Region still sees the old primary', () => {
+test('a write to the published primary proves availability, even if this Region still reports the old primary', () => {
   const lost = primaryLost();
   const published = new Map([...lost.published, [third, answered(recordOf(third, 2))]]);
   const writeToHighest = { reach: 'alive', wrote: true } as const;
@@ -207,7 +211,7 @@ test('a write to the published primary proves service, although this Region stil
   );
 });
 
-test('so does the usual test write, if the parameter here follows already and that of the old primary is unread', () => {
+test("the regular test write proves availability if the local parameter is up to date and the old primary's parameter is unreadable", () => {
   const published = new Map([
     [east, { outcome: 'dark', detail: 'no answer' } as const],
     ...[west, third].map((region) => [region, answered(recordOf(third, 2))] as const),
@@ -243,14 +247,14 @@ test.each<
 >([
   ['unserved', 'it is a secondary', ownNode({})],
   ['unknown', 'it is a secondary whose nodes are not demoted yet', ownNode({ role: 'master' })],
-  ['unserved', 'it is a primary that refuses writes', full, { here: 'PRIMARY' }],
-  ['unknown', 'it refuses writes, and Regions disagree', full, { here: 'PRIMARY', disagree: ['a sees b'] }],
-])('clients that are led to this Region are %s if %s', (...[state, , parts, roles]) => {
+  ['unserved', 'it is a primary that rejects writes', full, { here: 'PRIMARY' }],
+  ['unknown', 'it rejects writes, and Regions disagree', full, { here: 'PRIMARY', disagree: ['a sees b'] }],
+])('clients that are pointed to this Region are %s if %s', (...[state, , parts, roles]) => {
   const evidence = { ...justPromotable, roles: { ...justPromotable.roles, ...roles } };
   expect(whoCanWrite(signsSeen(primaryLost({ ...ledHere, ...parts }), evidence)).state).toBe(state);
 });
 
-test('data from a newer primary is doubted while its API is dark', () => {
+test('data from a newer primary is uncertain evidence while its API is unreachable', () => {
   const published = new Map([recordOf(west, 1), recordOf(east, 2)].map((it) => [it.primaryRegion, answered(it)]));
   const signs = signsSeen(primaryLost({ published }), { ...justPromotable, ...arriving });
   expect(whoCanWrite(signs)).toMatchObject({ state: 'served', isDoubtful: true });
@@ -260,7 +264,7 @@ test.each<[state: Availability['state'], what: string, parts: Partial<Evidence>]
   ['unknown', 'this Region has replaced it', {}],
   ['served', 'it is the successor of this Region', { successor: { epoch: { counter: 2, region: east } } }],
   ['served', 'it is separated', { separated: east }],
-])('if this Region is PRIMARY, the clients of another Region that takes writes are %s if %s', (state, _, parts) => {
+])('if this Region is PRIMARY, the clients of another Region that accepts writes are %s if %s', (state, _, parts) => {
   const published = new Map([east, west].map((region) => [region, answered(recordOf(east, 2))]));
   const local = { reach: 'alive' as const, shards: [shardLook({ role: 'master', wrote: true })] };
   const touch = answered(touchAnswer({ local, remote: { reach: 'alive', wrote: true } }));
@@ -305,7 +309,7 @@ test.each<[state: Availability['state'], what: string, { view?: string; own?: st
   ['served', 'that Region has not learned of the published one', { own: west }],
   ['served', 'the views may still lag behind the published move', { counter: justNow }],
 ])(
-  'if a third Region sees an unpublished primary, clients that write to the published one are %s if %s',
+  'if a third Region reports an unpublished primary, clients that write to the published one are %s if %s',
   (state, _, { view = west, own = east, counter = 2 }) => {
     const observation = lostForThird({
       groups: new Map([east, west, third].map((it) => [it, answered(threeView(it === west ? view : west))])),

@@ -8,7 +8,7 @@ test.each<[what: string, reported: string | undefined, local: TouchAnswer['local
   ['answers', undefined, { reach: 'alive', shards: [shardLook()] }],
   ['loads its data', undefined, { reach: 'alive', shards: [shardLook({ refusal: 'LOADING' })] }],
   ['was not read', undefined, undefined],
-  ['is silent', 'the cache in us-west-2 is not responding: unreachable', { reach: 'unreachable', shards: [] }],
+  ['is not responding', 'the cache in us-west-2 is not responding: unreachable', { reach: 'unreachable', shards: [] }],
   [
     'has another password',
     'the cache in us-west-2 rejects the credentials from TouchCache: WRONGPASS',

@@ -46,7 +46,7 @@ test('a step runs with its ports, and logs one line', async () => {
   expect(counted).toEqual([]);
 });
 
-test('a step refuses an invalid payload with every problem in one line', async () => {
+test('a step rejects an invalid payload with every problem in one line', async () => {
   const { handler } = inTestWorld();
   const payload = { datastore: 5, credentials: {}, 'forged\r\n\u001b[31m\u202Eline': true };
   const failure = await handler(payload, context).catch((error: Error) => error);
@@ -79,7 +79,7 @@ test('a step ends only when its work is done, or when Lambda stops it', async ()
   await expect(call).resolves.toMatchObject({ datastore: 'slow' });
 });
 
-test('settings come from the environment, and the error names every wrong variable', async () => {
+test('settings come from the environment, and the error mentions every wrong variable', async () => {
   expect(readSettings({ AWS_REGION: 'us-west-2', TOPIC_ARN: 'arn:x' }, config)).toEqual({
     region: 'us-west-2',
     config,

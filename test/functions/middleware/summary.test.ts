@@ -12,8 +12,12 @@ test.each<[what: string, value: unknown, expected: unknown]>([
   ['without control characters', 'a\r\nb\u001b[31mc\u009bd\u2028e', 'a b [31mc d e'],
   ['without control characters in names', { 'k\ney': 1 }, { 'k ey': 1 }],
   ['without characters that reorder or halve a text', 'a\u202Eb\uFEFFc\uD800', 'a b c '],
-  ['cut, where a text is long', 'x'.repeat(1000), `${'x'.repeat(300)}… 1000 characters in total`],
-  ['cut, where an object has many members', many, expect.objectContaining({ member0: 0, '…': '60 members in total' })],
+  ['truncated, if a string is long', 'x'.repeat(1000), `${'x'.repeat(300)}… 1000 characters in total`],
+  [
+    'truncated, if an object has many members',
+    many,
+    expect.objectContaining({ member0: 0, '…': '60 members in total' }),
+  ],
 ])('a value is logged %s', (_, value, expected) => {
   expect(summary(value)).toEqual(expected);
   expect(Object.keys(Object(summary(many)))).toHaveLength(51);

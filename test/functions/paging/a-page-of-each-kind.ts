@@ -38,7 +38,7 @@ export const served: Availability = { state: 'served', detail: 'a test write suc
 const unserved: Availability = { state: 'unserved', detail: 'us-west-2 cannot reach us-east-1' };
 const unclear = assessmentOf({ dataArriving: { verdict: 'unknown', detail: 'no heartbeat can be read on shard 0' } });
 
-/** The page as `pageOnce` sends it. */
+/** Returns the page as `pageOnce` sends it. */
 export const noted = (topic: Topic, page: Page): Page => ({
   ...page,
   ...troublesOf(page, { topic, before: undefined, isNoted: true }),

@@ -22,7 +22,7 @@ test.each<[what: string, promotedAt: string | undefined, facts: Partial<Evidence
   ['publishes the first primary again', undefined, published, false, false],
   ['only restores a deleted parameter', calledAt, { roles: primary, highestEpoch: epoch }, false, false],
   ['makes the first publication', calledAt, { roles: primary, highestEpoch: undefined }, false, false],
-])('the page of a run that promotes nothing, and %s', (...[, promotedAt, facts, warns, moves]) => {
+])('the page for a run that promotes nothing, and %s', (...[, promotedAt, facts, warns, moves]) => {
   const state = { run: aRun({ trigger: 'manual' }), assessment: assessmentOf(facts), promotion };
   const page = ended({ outcome: 'adopted', epoch, promotedAt }, {}, { state });
   expect(page.facts.flatMap(statementsIn).some(({ code }) => code === 'LossOpen')).toBe(warns);

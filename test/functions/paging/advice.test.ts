@@ -18,7 +18,7 @@ import { aRun } from '../../support/run.ts';
 import { ago, configWithPath, east, groupView, instant, memberView, now, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';
 
-/** The wording is free. A situation has advice of its own if it differs from that of every other row. */
+/** The wording does not matter. A situation has its own advice if the advice differs from every other row. */
 const expectDistinct = (texts: readonly string[]): void => expect([...new Set(texts)]).toEqual(texts);
 const clients = (state: Availability['state']): Availability => ({ state, detail: 'd' });
 const modesOf = (requests: Page['requests'] = []) => requests.map(({ input }) => input.mode ?? 'failover');
@@ -62,7 +62,7 @@ const failures: [what: string, page: Page, modes: string[], commands: string[]][
   ],
   ['the outage was over', help('PromotionTimedOut', { servedSince: instant(now) }), [], []],
 ];
-test.each(failures)('the page of a failed run offers only what helps if %s', (_, page, modes, commands) => {
+test.each(failures)('the page for a failed run offers only what helps if %s', (_, page, modes, commands) => {
   expect(modesOf(page.requests)).toEqual(modes);
   expect(page.commands?.slice(1).map(({ command }) => command)).toEqual(commands);
 });
@@ -97,12 +97,12 @@ const heldAfter = (code: Evidence['confirmations'][number]['code']): Page =>
     ...assessmentOf({ confirmations: [{ ...confirmation('ownReach', 'unknown'), code }] }),
   });
 
-test('a refused login leads to the secret, and to no failover', () => {
+test('an authentication failure points to the secret, not to a failover', () => {
   const { todo, requests } = heldAfter('LoginRefused');
   expect([todo, requests]).toEqual([saying('Check their secret'), undefined]);
 });
 
-test('a write that fails in the Region of the primary rules out a mere cut link', () => {
+test('a write that fails from within the primary Region rules out a network partition', () => {
   const warns = [heldAfter(undefined), heldAfter('FailsThere')].map(({ facts }) =>
     /only a network partition/.test(facts.join()),
   );
@@ -113,7 +113,7 @@ test.each([
   [undefined, true],
   ['CLUSTERDOWN', true],
   ['NOREPLICAS', false],
-])('while data arrives and a write fails with %s, people are warned of an empty shard: %s', (refusal, isWarned) => {
+])('while data arrives and a write fails with %s, operators are warned of an empty shard: %s', (refusal, isWarned) => {
   const assessed = assessmentOf({
     badSince: undefined,
     dataArriving: { verdict: 'arriving', detail: 'd' },
@@ -137,12 +137,12 @@ test.each<[isOffered: boolean, name: string, cause: string | undefined]>([
   [true, 'SeparationRefused', undefined],
   [false, 'SeparationNotCalled', 'PlanChanged'],
   [false, 'SeparationNotCalled', 'ThrottlingException'],
-])('separation by hand is offered: %s, after %s with the cause %s', (isOffered, name, cause) => {
+])('a manual separation is offered: %s, after %s with the cause %s', (isOffered, name, cause) => {
   const { commands } = help(name, { state: { separationError: cause === undefined ? undefined : { Error: cause } } });
   expect(commands?.some(({ command }) => command === 'separate')).toBe(isOffered);
 });
 
-test('a failed run tells apart who may write after a promotion that led to no writes', () => {
+test('after a promotion that did not restore writes, a failed run distinguishes who may be able to write', () => {
   const lost = { assessment: assessmentOf() };
   const after: Failure[] = [{ state: lost }, {}, { intent: intent(2, { kind: 'adopt' }) }, { intent: 'unreadable' }];
   expectDistinct(
@@ -152,7 +152,7 @@ test('a failed run tells apart who may write after a promotion that led to no wr
   );
 });
 
-test('a failed run names the error of each step of the publication', () => {
+test('a failed run mentions the error of each step of the publication', () => {
   const publication: RunState['publication'] = [{ failed: { Error: 'First' } }, { failed: { Error: 'Second' } }];
   const page = help('PublicationFailed', { state: { publication }, intent: intent(2, { verifiedAt: instant(now) }) });
   expect(page.facts.map(printed).join()).toMatch(/First.*Second/);
@@ -210,13 +210,13 @@ test.each([
   ['is leaving', true, leaving],
   ['has left', true, alone],
   ['is separated by a run from', false, { ...alone, ...byRun }],
-])('a cluster that %s its Global Datastore is left to people, with no override: %s', (_, isLeft, seen) => {
+])('a cluster that %s its Global Datastore is left to an operator, without an override: %s', (_, isLeft, seen) => {
   const { evidence } = assessObservation(primaryLost(seen), undefined);
   const { step, requests } = adviceAfterStop(stopped({}), manual, { availability: clients('unserved'), evidence });
   expect([step.code === 'PublishByHand', requests.length === 0]).toEqual([isLeft, isLeft]);
 });
 
-test('the page of a switchover that only DNS holds offers to move anyway', () => {
+test('the page for a switchover that only DNS blocks offers to move anyway', () => {
   const outcome = heldBy('TargetUnfit', { overrideWith: { mode: 'switchover', allowStaleDns: true } });
   const known = { availability: clients('served'), evidence: undefined };
   expect(requestsOf(outcome, { mode: 'switchover', trigger: 'planned' }, known)).toEqual([
@@ -224,7 +224,7 @@ test('the page of a switchover that only DNS holds offers to move anyway', () =>
   ]);
 });
 
-test('after a failover, people check the old primary unless it was seen to be gone', () => {
+test('after a failover, the page advises checking the old primary unless it was confirmed to be down', () => {
   const { evidence } = assessmentOf();
   const outcome = heldBy('DataUnknown', { outcome: 'lossy' });
   const todoWith = (seen: Evidence) =>
@@ -243,7 +243,7 @@ test('a replaced primary offers its override only for the loss of its successor'
   ).toMatchObject([{ why: expect.stringContaining(`only if ${east}`) }]);
 });
 
-test('a primary that serves nobody gets its own advice for each cause, and no request to fail over to itself', () => {
+test('a primary that no client can write to gets specific advice for each cause, and no request to fail over to itself', () => {
   const roles: Evidence['roles'] = { primary: west, here: 'PRIMARY', disagree: [] };
   const unserved = (parts: Partial<Evidence>, { isAlone = false, availability = clients('unserved') } = {}): Page =>
     unservedPage({
@@ -271,7 +271,7 @@ test('a primary that serves nobody gets its own advice for each cause, and no re
 test.each<[mode: Run['mode'], cooldowns: number]>([
   ['failover', 1],
   ['switchover', 0],
-])('the page of a %s warns of the next apply, and names %i cooldown', (mode, cooldowns) => {
+])('the page for a %s warns about the next apply and mentions %i cooldown', (mode, cooldowns) => {
   const outcome = heldBy('DataUnknown', { outcome: 'lossy', promotedAt: '2026-11-23T12:00:00.000Z' });
   const state = { run: aRun({ mode }), assessment: assessmentOf() };
   const { facts } = composed(outcomePage({ outcome, state, availability: clients('served'), cooldownSeconds: 600 }));
@@ -282,7 +282,7 @@ test.each<[mode: Run['mode'], cooldowns: number]>([
 test.each<[fewerWakes: boolean, expected: object]>([
   [true, { wakes: false }],
   [false, { ends: ['APPROVE'] }],
-])('with fewerWakes %s, the page of a late decline has %j, and no outdated evidence', (fewerWakes, expected) => {
+])('with fewerWakes %s, the page for a late decline has %j, and no outdated evidence', (fewerWakes, expected) => {
   const closedAt = '2026-11-23T12:05:00.000Z';
   const outcome = heldBy('TooFewConfirmations', { heldBy: 'ApprovalDeclined', closedAt });
   const state = { run: aRun({ trigger: 'automatic' }), assessment: assessmentOf() };
@@ -296,11 +296,11 @@ const stillArriving = { guard: 'DataStillArriving', reason: 'the last data arriv
 
 test.each<[what: string, afterSeconds: number, Partial<Outcome>, Availability['state']]>([
   ['a late decline', 360, { heldBy: 'ApprovalDeclined' }, 'unserved'],
-  ['no answer', 900, { heldBy: 'Unanswered' }, 'unserved'],
+  ['no response', 900, { heldBy: 'Unanswered' }, 'unserved'],
   ['an override', 900, { heldBy: 'Unanswered', objections: [], waived: [stillArriving] }, 'unknown'],
   ['a lost claim', 5, { heldBy: 'ClaimLost' }, 'unknown'],
   ['the end of the outage', 5, { heldBy: 'ApprovalDeclined' }, 'served'],
-])('after %s, the evidence stands under the time of its check', (_, afterSeconds, parts, verdict) => {
+])('after %s, the evidence is listed under the time of its check', (_, afterSeconds, parts, verdict) => {
   const closedAt = instant(ago(-afterSeconds));
   const outcome = heldBy('DataStillArriving', { objections: [stillArriving], closedAt, ...parts });
   const state = { run: aRun(), assessment: assessmentOf() };
@@ -317,7 +317,7 @@ test('fresh evidence is not dated', () => {
   expect(facts.map(printed).join()).not.toContain('last check');
 });
 
-test('a primary whose own Region cannot write to it is not said to take writes', () => {
+test('a primary is not described as accepting writes if its own Region cannot write to it', () => {
   const failsThere = { by: 'ownReach', verdict: 'unknown', outside: false, code: 'FailsThere', detail: 'd' } as const;
   const lossWith = (...confirmations: Evidence['confirmations']) =>
     lossLines(assessmentOf({ confirmations }).evidence)
@@ -334,7 +334,7 @@ test.each<[isWarned: boolean, what: string, reachesOthers: boolean, Evidence['co
   [false, 'there is a path', true, [confirmation('ownReach', 'up')]],
   [false, 'the old Region is lost', false, [{ ...confirmation('primaryApi', 'down'), isDelegated: true }]],
 ])(
-  'the plan and the page of a switchover warn of stranded applications: %s, if %s',
+  'the plan and the page for a switchover warn of stranded applications: %s, if %s',
   (isWarned, _, reachesOthers, confirmations) => {
     const state = { run: aRun({ mode: 'switchover' }), assessment: assessmentOf({ confirmations }) };
     const warned = (['planned', 'lossless'] as const).map((outcome) => {
@@ -351,7 +351,7 @@ test.each<[isWarned: boolean, what: string, reachesOthers: boolean, Evidence['co
   },
 );
 
-test('the page of a failover says how to resume automation if the switch is off', () => {
+test('the page for a failover says how to resume automation if the automation switch is off', () => {
   const outcome = heldBy('DataUnknown', { outcome: 'lossy', switchNote: 'by ada' });
   const state = { run: aRun(), assessment: assessmentOf({ automation: 'off' }) };
   expect(printed(composed(outcomePage({ outcome, state, availability: clients('served') })).todo)).toContain(

@@ -51,7 +51,7 @@ const ask = (approveInConsole: boolean, facts: Partial<Evidence> = {}) => {
 };
 const inputsIn = (body: string): unknown[] => (body.match(/^\{.*/gm) ?? []).map((line) => JSON.parse(line));
 
-test('a request begins with the loss, and mail and chat get both answers for the console', () => {
+test('an approval request starts with the loss, and email and chat include both answers for the console', () => {
   const { id, body, chat } = ask(true);
   expect(body.split('\n')[3]).toMatch(/^Expected loss/);
   for (const text of [body, chat.body])
@@ -68,7 +68,7 @@ test('a later page about a request offers the same answers', () => {
   expect(inputsIn(messageOf(reminder).body)).toEqual(inputsIn(body));
 });
 
-test('without the workflow, a request offers a failover by hand, unless that would ask again', () => {
+test('without the workflow, an approval request offers a manual failover, unless that would request approval again', () => {
   expect(inputsIn(ask(false).body)).toMatchObject([{ expectedPrimary: 'us-east-1', requestedBy: 'YOUR NAME' }]);
   expect(inputsIn(ask(false, { dataArriving: { verdict: 'unknown', detail: 'unread' } }).body)).toEqual([]);
 });

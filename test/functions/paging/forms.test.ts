@@ -31,7 +31,7 @@ const AlarmChange = z.object({
   AlarmDescription: z.string(),
 });
 
-/** The members that recordings of CloudWatch's own messages have besides. */
+/** The remaining members that appear in recordings of real CloudWatch messages. */
 const RestOfAlarm = z.object({
   OldStateValue: z.enum(['ALARM', 'OK']),
   AWSAccountId: z.literal('111122223333'),
@@ -52,7 +52,7 @@ const sending = { topicArn: 'arn:aws-cn:sns:cn-north-1:111122223333:failover', n
 
 const runbook = 'https://wiki.example/runbook';
 
-/** The forms of a page. Throws if SNS, the pager or the chat would drop one. */
+/** Returns a page in each format. Throws if SNS, the pager or the chat client would drop one of them. */
 const formsOf = (page: Page, deployed: Config = config) => {
   const message = renderPage(page, { ...deployed, runbook });
   const accepted = (form: Form): Form => {
@@ -72,7 +72,7 @@ const formsOf = (page: Page, deployed: Config = config) => {
 
 const examples = [...allPages.map(([name, page]) => [name, page, config] as const), ...pagesWithCaveats];
 
-/** After a change of words: `npm run -s jest -- test/functions/paging/forms -u`. Then read the difference. */
+/** After changing any wording, run `npm run -s jest -- test/functions/paging/forms -u` and review the diff. */
 test.each(examples)('%s', (_, page, deployed) => {
   const { plain, pager } = formsOf(page, deployed);
   const keys = pager.map(({ NewStateValue, AlarmName }) => `[pager: ${NewStateValue} ${AlarmName}]\n`).join('');
@@ -83,22 +83,22 @@ test.each(examples.filter(([name]) => ['an approval request', 'a failover'].incl
   'the other formats of %s',
   (_, page) => {
     const { pager, chat } = formsOf(page);
-    // The other keys that a page resolves get the same words.
+    // The other keys that a page resolves get the same text.
     expect(pager[0]).toMatchSnapshot('for the pager');
     expect(chat).toMatchSnapshot('for chat');
   },
 );
 
-test.each(examples)('%s leaves the verdict to its first line', (_, { summary = '', todo, facts }) => {
+test.each(examples)('%s states the verdict only in its first line', (_, { summary = '', todo, facts }) => {
   expect(summary).not.toMatch(/can(not)? write|accept(s|ing) writes|served/);
   expect([todo, ...facts].map(printed).join()).not.toMatch(/nothing to do/i);
 });
 
-/** Words that the glossary does not have, times and figures that nobody reads at night, and the SDK's own text. */
+/** Words that are not in the glossary, times and figures that are hard to read at night, and raw SDK text. */
 const unreadable =
   /\b(looks?|looked|led|dark|told|objects|waives?|waived)\b|\d\dT\d\d:|:\d\dZ|\d\.\d+ (s|min)\b|\d ms\b|TimeoutError|\.\.(\s|$)/i;
 
-test.each(examples)('%s can be read at once', (_, page, deployed) => {
+test.each(examples)('%s can be read at a glance', (_, page, deployed) => {
   const [lead = [], facts = [], ...rest] = messageOf(page, deployed)
     .body.split('\n\n')
     .map((paragraph) => paragraph.split('\n'));
@@ -107,7 +107,7 @@ test.each(examples)('%s can be read at once', (_, page, deployed) => {
   const prose = [lead, facts, ...rest].flat().filter((line) => !/^(aws |gdf |\{|\s*--)/.test(line));
   expect(prose.filter((line) => unreadable.test(line))).toEqual([]);
   expect(facts.filter((line) => line.length > 160)).toEqual([]);
-  // A cause of a cause begins a sentence of its own.
+  // A nested cause starts a new sentence.
   expect(
     facts.filter((line) => /: [A-Z]\w+: /.test(line) && !/^(Overridden|Would block|Fix before)/.test(line)),
   ).toEqual([]);
@@ -122,18 +122,18 @@ test('facts beyond the eighth follow the commands, and details stay together', (
   expect(bodyOf(9, 1)).toMatch(/fact 8\n\nTo approve.*\nMore details:\nfact 9\ndetail 1\n/s);
 });
 
-test('no advice for an error or a finding has such words', () => {
+test('the advice for errors and findings does not contain unreadable text', () => {
   const remedies = Object.values(errors).map((Failure) => new Failure('').remedy);
   const advice = [...remedies, ...Object.values(findings).map(({ todo }) => todo)].map(printed);
   expect(advice.filter((text) => unreadable.test(text))).toEqual([]);
 });
 
-test('each example is of the kind under which it stands', () => {
+test('each example has the kind under which it is listed', () => {
   for (const [kind, pages] of Object.entries(pagesByKind))
     for (const page of Object.values(pages)) expect(page.kind).toBe(kind);
 });
 
-test('the chat gets the gdf command that answers a question, and no task token', () => {
+test('chat gets the gdf command that answers an approval request, but not the task token', () => {
   const { plain, chat } = formsOf(question);
   expect(plain.Message).toContain(token);
   expect(chat.content.description).toContain('\ngdf approve sessions --region us-west-2\n');
@@ -152,7 +152,7 @@ const saying = (text: string): Page => ({
   requests: [{ why: 'To try', region: 'us-west-2', input: { datastore: 'sessions', reason: text } }],
 });
 
-test('what people wrote mentions nobody in the chat, links nothing, and ends no code block', () => {
+test('user input cannot mention anyone in chat, create a link, or end a code block', () => {
   const text = '@channel <!here> &lt;!here&gt; [a](b) https://a.example www.a.example ``` *b* _i_ ~s~ "}, "x": "\\';
   const { chat, pager } = formsOf(saying(text));
   const { title, description } = chat.content;
@@ -164,7 +164,7 @@ test('what people wrote mentions nobody in the chat, links nothing, and ends no 
 });
 
 test.each(['x', '€', '😀', '"', '@'])(
-  'a page of 300,000 times %s is cut at its end, and every channel takes it',
+  'a page with 300,000 repetitions of %s is truncated, and every channel accepts it',
   (sign) => {
     const { plain, pager, chat } = formsOf({ ...question, facts: [sign.repeat(300_000)] });
     for (const text of [plain.Message, pager[0]?.AlarmDescription, chat.content.description]) {

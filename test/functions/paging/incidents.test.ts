@@ -24,16 +24,16 @@ const withTroubles: (...given: Parameters<typeof troublesOf>) => Page = (made, n
 
 test.each<[what: string, PageKind, Topic, before: Outage | undefined, isNoted: boolean, opens: string, ends: string[]]>(
   [
-    ['a question in an outage', 'question', 'question', paged('held:'), true, 'APPROVE page', []],
-    ['a question outside an outage', 'question', 'question', undefined, false, 'QUESTION/run-1 person', []],
+    ['an approval request in an outage', 'question', 'question', paged('held:'), true, 'APPROVE page', []],
+    ['an approval request outside an outage', 'question', 'question', undefined, false, 'QUESTION/run-1 person', []],
     ['a hold in an outage', 'held', 'held:DataUnknown', undefined, true, 'HELD page', []],
     ['a run that may only observe an outage', 'dryRun', 'held:', undefined, true, 'HELD page', []],
-    ['a hold that only answers a person', 'held', 'held:DataStillArriving', undefined, false, '', []],
+    ['a hold that only responds to an operator', 'held', 'held:DataStillArriving', undefined, false, '', []],
     ['a failure', 'failed', 'failed:Superseded', undefined, true, 'HELP page', []],
     ['a promotion', 'began', 'began', paged('began', 'failed:X', 'question'), true, 'ALARM page', ['HELP', 'APPROVE']],
-    ['a failover of which the journal knows nothing', 'failedOver', 'over', undefined, true, '', all],
-    ['a failover that left something', 'degraded', 'over', paged('began'), true, 'DEGRADED/run-1 person', all],
-    ['the end after a question', 'over', 'over', paged('question'), true, '', [...all, 'SEPARATE']],
+    ['a failover that is not in the journal', 'failedOver', 'over', undefined, true, '', all],
+    ['a failover with incomplete steps', 'degraded', 'over', paged('began'), true, 'DEGRADED/run-1 person', all],
+    ['the end after an approval request', 'over', 'over', paged('question'), true, '', [...all, 'SEPARATE']],
     ['a switchover', 'switchedOver', 'over', undefined, false, '', []],
     ['a switchover after one that failed', 'switchedOver', 'over', paged('failed:X'), true, '', all],
     ['a Region that follows', 'failedOver', 'follows', paged('began', 'over'), true, '', []],
@@ -43,7 +43,7 @@ test.each<[what: string, PageKind, Topic, before: Outage | undefined, isNoted: b
   expect([opens ? `${short(opens.key)} ${opens.closedBy}` : '', resolves.map(short)]).toEqual([opened, ended]);
 });
 
-test('a page that must wake again has its own incident, which its reminders join and the end resolves', () => {
+test('an escalated page has its own incident, which its reminders join and the final page resolves', () => {
   let before = paged();
   const send = (topic: Topic, minute?: number): string => {
     const wakesAt = minute === undefined ? undefined : new Date(Date.parse(since) + minute * 60_000);
@@ -65,7 +65,7 @@ test('a page without a datastore or a run has a key too', () => {
   expect(opens).toEqual({ key: 'failover/unknown/us-west-2/FAILED', closedBy: 'person' });
 });
 
-test('a page that wakes nobody leaves no open incident, and still resolves others', () => {
+test('a non-urgent page does not open an incident, but still resolves others', () => {
   const before = paged('question');
   const sent = withTroubles(
     { ...page, kind: 'held', wakes: false, ends: ['APPROVE'] },

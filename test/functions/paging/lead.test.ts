@@ -34,7 +34,7 @@ const everyGroup: readonly Pick<Group, 'kind' | 'name'>[] = [
 const mostly = <T>(usual: T, ...others: T[]) =>
   fc.oneof({ arbitrary: fc.constant(usual), weight: 8 }, fc.constantFrom(...others));
 
-test('"Clients can write" needs every configured group, and "Nothing to do" every problem too', () => {
+test('"Clients can write" requires every configured group to be healthy, and "Nothing to do" also requires no open problems', () => {
   const world = fc.record({
     state: mostly<'served' | 'unserved' | 'unknown'>('served', 'unserved', 'unknown'),
     reads: fc.tuple(
@@ -56,7 +56,7 @@ test('"Clients can write" needs every configured group, and "Nothing to do" ever
   fc.assert(holds, { seed: Number(process.env.SEED ?? 42), numRuns: 400 });
 });
 
-test('only the lead says that there is nothing to do, or names the setting of a missing path', () => {
+test('only the lead says that there is nothing to do, or mentions the setting for a missing network path', () => {
   const root = join(import.meta.dirname, '../../..');
   const saying = (words: RegExp) =>
     globSync('{functions,cli}/**/*.ts', { cwd: root }).filter((file) =>
@@ -129,10 +129,10 @@ test.each<[Partial<Verdict>, string]>([
   expect(exceptionsOf(parts)).toBe(words),
 );
 
-test('a cache under backups has a cluster in use, and no primary', () =>
+test('a cache under backups has an active cluster instead of a primary', () =>
   expect(exceptionsOf({ misled: [east] }, { ...cache, dns: 'none' })).toContain('cannot reach the active cluster'));
 
-test('the services of a silent Region do not count', () => {
+test('the services of an unresponsive Region do not count', () => {
   const groups = everyGroup.slice(0, -1).map((each) => ({ ...each, state: 'served' }) as const);
   const stateWith = (isSilent?: true) =>
     leadOf(
@@ -150,7 +150,7 @@ const linesOf = (known: Partial<Known>, of = sessions): string[] => {
 
 test.each<[string, Partial<Known>, RegExp[]]>([
   ['no task', {}, [/^No action is needed.*gdf status sessions$/]],
-  ['a verdict that is no proof', { clients: { state: 'unknown', detail: 'why' } }, [/^First find out/]],
+  ['a verdict that is not proof', { clients: { state: 'unknown', detail: 'why' } }, [/^First find out/]],
   ['two open problems', { open: ['A', 'B'] }, [/^Still open: A, B\. Follow the instructions in their pages/]],
   ['a move', { move: done }, [/^Restart your applications/, /Terraform/]],
   [
@@ -164,7 +164,7 @@ test.each<[string, Partial<Known>, RegExp[]]>([
     [/^Own/, /gdf resume sessions$/, /^Restart/, /Terraform/],
   ],
   ['a move that is only offered', { move: { ...done, stage: 'offered' }, todos: ['Own.'] }, [/^Own/]],
-])('what is left to do with %s', (_, known, lines) =>
+])('the remaining tasks with %s', (_, known, lines) =>
   expect(linesOf(known)).toEqual(lines.map((each) => expect.stringMatching(each))),
 );
 
@@ -178,15 +178,18 @@ test('a page that warns of a missing path has a task, and a status has only the 
 test('the copy of a datastore has no clients, so its status needs no verdict to be idle', () =>
   expect(leadOf({ clients: { state: 'unchecked' }, hasReadAll: true }, cache).isIdle).toBe(true));
 
-test.each(['offered', 'done'] as const)('a move that is %s names the services, and promises no restart', (stage) => {
-  const { line, notes } = leadOf({ clients: served, move: { ...done, stage } }, withAll);
-  expect(line.includes('The listed ECS services were not checked')).toBe(stage === 'done');
-  expect([line, ...notes.map(printed)].join()).toMatch(
-    /need a restart to pick up (a|the) new endpoint.*production\/web in us-west-2/,
-  );
-});
+test.each(['offered', 'done'] as const)(
+  'a move that is %s lists the services and does not promise a restart',
+  (stage) => {
+    const { line, notes } = leadOf({ clients: served, move: { ...done, stage } }, withAll);
+    expect(line.includes('The listed ECS services were not checked')).toBe(stage === 'done');
+    expect([line, ...notes.map(printed)].join()).toMatch(
+      /need a restart to pick up (a|the) new endpoint.*production\/web in us-west-2/,
+    );
+  },
+);
 
-test('a run whose Region another one has replaced advises no restart towards its own', () => {
+test('a run whose Region has been replaced does not advise restarting applications to use that Region', () => {
   const bodyAfter = (name: string): string =>
     messageOf(
       helpPage({

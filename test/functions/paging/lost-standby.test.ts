@@ -36,10 +36,10 @@ test.each<[wakes: boolean, what: string, happen: (it: Stage) => unknown]>([
   [true, 'only a later one has', misses('last', missing(630))],
   [true, 'an earlier one lost its standby hours before', misses('first', missing(7200))],
   [true, 'an earlier one has it back', misses('first', [{ reason: 'NoStandby', detail: 'd', lastSeenAt: at(30) }])],
-  [false, 'the outage of another datastore has woken people at that time', lost(630, [question])],
-  [true, 'that outage has woken nobody', lost(630, [{ ...question, isQuiet: true }])],
+  [false, "another datastore's outage opened an incident at that time", lost(630, [question])],
+  [true, 'that outage did not open an incident', lost(630, [{ ...question, isQuiet: true }])],
   [true, 'that outage is hours older', lost(7200, [question])],
-])('the loss of the last standby wakes people: %s, if %s', async (expected, _, happen) => {
+])('the loss of the last standby opens an incident: %s, if %s', async (expected, _, happen) => {
   const it = stage();
   await happen(it);
   expect(await isWaking(it)).toBe(expected);
@@ -48,11 +48,11 @@ test.each<[wakes: boolean, what: string, happen: (it: Stage) => unknown]>([
 test.each([
   [false, 630],
   [true, 7200],
-])('it wakes people: %s, if they moved the clients away from home %s s ago', async (expected, seconds) => {
+])('it opens an incident: %s, if clients were moved out of the home Region %s s ago', async (expected, seconds) => {
   expect(await isWaking(stage(), { movedAt: at(seconds) } as never)).toBe(expected);
 });
 
-test('it wakes nobody without fewerWakes, or before its page is due', async () => {
+test('it does not open an incident without fewerWakes, or before its page is due', async () => {
   expect([await isWaking(stage(), { fewerWakes: false }), await isWaking(stage(), { seconds: 60 })]).toEqual([
     false,
     false,
@@ -66,7 +66,7 @@ test.each([
   [false, 'a failover has replaced that Region', { isReplaced: true }],
   [false, 'its page is the daily reminder', { standing: pagedAgo(86_400) }],
   [true, 'the last page was about an earlier loss', { standing: pagedAgo(99_000) }],
-])("with 'grouped', it wakes people: %s, if %s", async (expected, _, round) => {
+])("with 'grouped', it opens an incident: %s, if %s", async (expected, _, round) => {
   expect(await isWaking(stage(), { fewerWakes: 'grouped', ...round })).toBe(expected);
   expect(await isWaking(stage(), { fewerWakes: true, ...round })).toBe(true);
 });
@@ -74,7 +74,10 @@ test.each([
 test.each([
   [true, 'began'],
   [false, 'over'],
-])('a quiet page of a backed-up cache shows that a grouped one has woken people: %s, for %s', (expected, topic) => {
-  const outage = { since: at(630), told: [{ topic, at: at(450), isQuiet: true }], revision: 1 };
-  expect(hasWokenSince(outage, { since: at(600), isBackedUp: true })).toBe(expected);
-});
+])(
+  'a quiet page for a backed-up cache shows that a grouped page has opened an incident: %s, for %s',
+  (expected, topic) => {
+    const outage = { since: at(630), told: [{ topic, at: at(450), isQuiet: true }], revision: 1 };
+    expect(hasWokenSince(outage, { since: at(600), isBackedUp: true })).toBe(expected);
+  },
+);

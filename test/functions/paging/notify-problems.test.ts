@@ -10,7 +10,7 @@ import { messageOf } from '../../support/printed.ts';
 import { aProblem } from '../../support/problem.ts';
 import { ago, east, instant, now, west } from '../../support/sessions.ts';
 
-/** A and B are paged at once, a and b only once they have lasted. */
+/** A and B are paged immediately. a and b are paged only if they persist. */
 const problems: Readonly<Record<string, readonly Problem[]>> = {
   A: [aProblem('A')],
   B: [aProblem('B')],
@@ -23,9 +23,9 @@ const problems: Readonly<Record<string, readonly Problem[]>> = {
 };
 
 /**
- * The messages of a story, each after its minute. Each character is a minute and names its problem. In `-` nothing is
- * found. In `x` neither, but clients may be unable to write. In `!` A is found, and SNS fails. In `?` only
- * SNS fails.
+ * Returns the messages for a story, each prefixed with its minute. Each character is one minute and identifies the
+ * problem in that minute. `-`: nothing is found. `x`: nothing is found, but clients may be unable to write. `!`: A is
+ * found and SNS fails. `?`: only SNS fails.
  */
 const told = async (minutes: string, endPagedIn?: number): Promise<string> => {
   const sent: string[] = [];
@@ -60,31 +60,31 @@ const told = async (minutes: string, endPagedIn?: number): Promise<string> => {
 };
 
 test.each<[rule: string, minutes: string, sent: string, endPagedIn?: number]>([
-  ['a difference is paged at once, and every hour', 'A'.repeat(122), '0 A, 60 A, 120 A'],
+  ['a difference is paged immediately, and every hour', 'A'.repeat(122), '0 A, 60 A, 120 A'],
   ['a finding is paged once a day', 'd'.repeat(25 * 60), '0 NobodyIsPaged, 1440 NobodyIsPaged'],
-  ['the end is paged once, in the third pass without the problem', 'A------', '0 A, 3 A resolved'],
-  ['after its end a problem is new', 'A---A', '0 A, 3 A resolved, 4 A'],
-  ['differences that take turns are each paged once', 'AB'.repeat(20), '0 A, 1 B'],
+  ['the resolution is paged once, in the third pass without the problem', 'A------', '0 A, 3 A resolved'],
+  ['a problem that recurs after its resolution is new', 'A---A', '0 A, 3 A resolved, 4 A'],
+  ['alternating differences are each paged once', 'AB'.repeat(20), '0 A, 1 B'],
   ['a difference that comes and goes is paged once', 'A-'.repeat(20), '0 A'],
-  ['what passes by itself is not paged', 'aa-aa----', ''],
-  ['what does not is paged in its third minute', 'aaaa', '2 a'],
-  ['also under changing names', 'ababa', '2 a, 3 b'],
+  ['a transient problem is not paged', 'aa-aa----', ''],
+  ['a persistent problem is paged in its third minute', 'aaaa', '2 a'],
+  ['a persistent problem is paged even if its name changes', 'ababa', '2 a, 3 b'],
   ['problems that differ in their Region have a page each', '22', '0 A, 0 A'],
   ['a page that fails is sent in the next pass', '!AA', '1 A'],
-  ['a muted problem is not paged, and does not end', 'mmmmAmmmmm', '4 A'],
+  ['a muted problem is neither paged nor resolved', 'mmmmAmmmmm', '4 A'],
   [
     'stopped replication is paged without an alarm',
     'rrrrrr------',
     '5 ReplicationStopped, 11 ReplicationStopped resolved',
   ],
-  ['replication that stops again and again is paged once', 'rr----'.repeat(5), '6 ReplicationStopped'],
-  ['short stops that lie far apart are not', 'rr------'.repeat(5), ''],
-  ['an end waits while clients may be unable to write', `A${'x'.repeat(20)}-`, '0 A, 21 A resolved'],
-  ['an end is owed even if the problem was back for a moment', `aaa${'x'.repeat(20)}a---`, '2 a, 26 a resolved'],
-  ['an end waits for a difference that is about to be paged', 'A--bbb', '0 A, 5 b, 5 A resolved'],
-  ['the end of an outage covers what ended with it', 'A---', '0 A, 3 quietly A resolved', 0],
-  ['an end that the pager refuses is sent in the next pass', 'A--?--', '0 A, 4 quietly A resolved', 0],
-  ['but not what lasted longer', 'AA---', '0 A, 4 A resolved', 0],
+  ['replication that stops repeatedly is paged once', 'rr----'.repeat(5), '6 ReplicationStopped'],
+  ['short stops that are far apart are not paged', 'rr------'.repeat(5), ''],
+  ['a resolution is delayed while clients may be unable to write', `A${'x'.repeat(20)}-`, '0 A, 21 A resolved'],
+  ['a resolution is still sent if the problem briefly recurred', `aaa${'x'.repeat(20)}a---`, '2 a, 26 a resolved'],
+  ['a resolution waits for a difference that is about to be paged', 'A--bbb', '0 A, 5 b, 5 A resolved'],
+  ['the end of an outage covers the problems that ended with it', 'A---', '0 A, 3 quietly A resolved', 0],
+  ['a resolution that the pager rejects is sent in the next pass', 'A--?--', '0 A, 4 quietly A resolved', 0],
+  ['the end of an outage does not cover a problem that lasted longer', 'AA---', '0 A, 4 A resolved', 0],
 ])('%s', async (...[, minutes, sent, endPagedIn]) => {
   expect(await told(minutes, endPagedIn)).toBe(sent);
 });
@@ -92,7 +92,7 @@ test.each<[rule: string, minutes: string, sent: string, endPagedIn?: number]>([
 const at = new Date(now);
 const [lately, tomorrow] = [instant(ago(60)), instant(now + 86_400_000)];
 
-test('a time in the future silences no page, and owes no end', () => {
+test('a time in the future neither suppresses a page nor requires a resolution', () => {
   const after = (known: Partial<Standing>, found: readonly Problem[] = []) =>
     review([{ reason: 'a', lastSeenAt: lately, ...known }], { found, now: at });
   expect(after({ firstSeenAt: instant(ago(99)), pagedAt: tomorrow }, problems.a).due).toHaveLength(1);
@@ -100,17 +100,17 @@ test('a time in the future silences no page, and owes no end', () => {
   expect(after({ lastSeenAt: tomorrow, pagedAt: lately }).standing).toEqual([]);
 });
 
-test('what a run has paged is not paged again', () => {
+test('a problem that a run has paged is not paged again', () => {
   expect(review(withPaged([], 'A', at), { found: [aProblem('A')], now: at }).due).toEqual([]);
 });
 
-test('the obstacles are what the checks found and what the notifier remembers, the blocking ones first', () => {
+test("the obstacles combine the check results with the notifier's memory, with blockers first", () => {
   const seen = { firstSeenAt: lately, lastSeenAt: lately, detail: 'seen' };
   const memory = {
     obstacles: ['NotRedundant', 'NobodyIsPaged'].map((reason) => ({ reason, detail: 'checked' })),
     standing: [
       ...[`StandbyAway (${east})`, 'NobodyIsPaged', 'RolesUnclear'].map((reason) => ({ reason, ...seen })),
-      // Release 0.2.0 wrote this one.
+      // Release 0.2.0 wrote this value.
       { reason: 'StandbyDown', firstSeenAt: lately, lastSeenAt: lately, pagedAt: lately },
       { reason: 'JournalBehind', lastSeenAt: lately, pagedAt: lately },
     ],
@@ -123,7 +123,7 @@ test('the obstacles are what the checks found and what the notifier remembers, t
   expect([obstaclesIn(undefined), openProblems()]).toEqual([[], []]);
 });
 
-test('a finding that has ended is no obstacle, although a difference goes on', () => {
+test('a resolved finding is not a blocker, even though a difference continues', () => {
   const before = [{ reason: 'ReplicationStopped', firstSeenAt: lately, lastSeenAt: lately }];
   const { standing } = review(before, { found: [aProblem('RolesUnclear')], now: new Date(lately) });
   expect(obstaclesIn({ standing: [...standing] })).toEqual([]);

@@ -15,7 +15,7 @@ import { ago, east, instant, now } from '../../support/sessions.ts';
 
 const minuteMs = 60_000;
 
-/** An outage with these pages, one a minute from the time 0. */
+/** Builds an outage with these pages, one per minute starting at time 0. */
 const paged = ([first, ...others]: readonly [Topic, ...Topic[]]): Outage =>
   others.reduce(
     (outage, topic, index) => notePaged(outage, { topic, now: (index + 1) * minuteMs }),
@@ -25,14 +25,14 @@ const paged = ([first, ...others]: readonly [Topic, ...Topic[]]): Outage =>
 test.each<[isNews: boolean, why: string, Topic, Topic, minutes: number]>([
   [false, 'the same guards within the hour', 'held:CoolingDown', 'held:CoolingDown', 59],
   [true, 'the same guards after an hour', 'held:CoolingDown', 'held:CoolingDown', 60],
-  [false, 'the same guards, noted a moment later', 'held:CoolingDown', 'held:CoolingDown', -1],
-  [true, 'the same guards, noted in the future', 'held:CoolingDown', 'held:CoolingDown', -1.01],
+  [false, 'the same guards, recorded a moment later', 'held:CoolingDown', 'held:CoolingDown', -1],
+  [true, 'the same guards, recorded in the future', 'held:CoolingDown', 'held:CoolingDown', -1.01],
   [false, 'other guards after less than ten minutes', 'held:CoolingDown', 'held:DataUnknown', 9],
   [true, 'other guards after ten minutes', 'held:CoolingDown', 'held:DataUnknown', 10],
   [false, 'an end, after the replaced Region has followed', 'follows', 'over', 120],
   [true, 'another kind of page', 'held:CoolingDown', 'over', 0],
-  [true, 'another failure, at once', 'failed:PromotionRefused', 'failed:PromotionTimedOut', 1],
-])('a page is news: %s, for %s', (expected, _, before, topic, minutes) => {
+  [true, 'another failure, immediately', 'failed:PromotionRefused', 'failed:PromotionTimedOut', 1],
+])('a page has new information: %s, for %s', (expected, _, before, topic, minutes) => {
   const outage = notePaged(undefined, { topic: before, now: 0 });
   expect(isPageDue(outage, topic, minutes * minuteMs)).toBe(expected);
 });
@@ -80,13 +80,13 @@ const down = { isServed: false, since: 9 * minuteMs, now: 9 * minuteMs };
 const relapse = followOutage(ended, down);
 const pagedRelapse = notePaged(relapse, { topic: 'held:', now: 10 * minuteMs });
 
-test('a relapse moves the end of an outage only if people heard of it', () => {
+test('a relapse moves the end of an outage only if it was paged', () => {
   const served = { isServed: true, since: 0, now: 12 * minuteMs };
   const ends = [relapse, pagedRelapse].map((outage) => followOutage(outage, served)?.servedSince);
   expect(ends).toEqual([instant(3 * minuteMs), instant(12 * minuteMs)]);
 });
 
-test('a planned move takes back what was noted of its pause, and nothing that is older or was paged', () => {
+test('a planned move removes the record of its pause, but nothing that is older or was paged', () => {
   const unpaged = followOutage(undefined, down);
   expect(duringMove(unpaged, 8 * minuteMs)).toBeUndefined();
   expect(duringMove(relapse, 8 * minuteMs)).toEqual({ ...ended, revision: expect.any(Number) });
@@ -94,7 +94,7 @@ test('a planned move takes back what was noted of its pause, and nothing that is
   for (const outage of [undefined, ended, pagedRelapse]) expect(duringMove(outage, 8 * minuteMs)).toBe(outage);
 });
 
-test('another failed check changes nothing in an outage that goes on', () => {
+test('another failed check does not change an ongoing outage', () => {
   expect(followOutage(pagedRelapse, { ...down, now: 11 * minuteMs })).toBe(pagedRelapse);
 });
 
@@ -109,21 +109,21 @@ test.each<[isCovered: boolean, pages: [Topic, ...Topic[]], minute: number]>([
   [true, ['failed:X', 'held:'], 59],
   [false, ['failed:X'], 60],
   [false, ['failed:X', 'over'], 2],
-])('the page of a failed run still applies: %s, after %j in minute %i', (isCovered, pages, minute) => {
+])('the page for a failed run still applies: %s, after %j in minute %i', (isCovered, pages, minute) => {
   expect(wasFailurePaged(paged(pages), minute * minuteMs)).toBe(isCovered);
 });
 
 const servedAgain = { ...paged(['began']), servedSince: instant(minuteMs) };
 test.each<[isPending: boolean, what: string, outage: Outage, minute: number]>([
-  [false, 'the outage goes on', paged(['began']), 2],
-  [true, 'clients are served again', servedAgain, 5],
+  [false, 'the outage continues', paged(['began']), 2],
+  [true, 'clients can write again', servedAgain, 5],
   [false, 'that was five minutes ago', servedAgain, 6],
   [false, 'its end was paged', ended, 4],
-])('the page about the end is about to come: %s, if %s', (isPending, _, outage, minute) => {
+])('the page about the end of the outage is imminent: %s, if %s', (isPending, _, outage, minute) => {
   expect(isEndPending(outage, minute * minuteMs)).toBe(isPending);
 });
 
-test('failed checks are a new outage only if they began after clients were served again', () => {
+test('failed checks are a new outage only if they began after clients were able to write again', () => {
   expect([minuteMs, minuteMs + 1].map((since) => isAfter(servedAgain, since))).toEqual([false, true]);
 });
 
@@ -155,7 +155,7 @@ test('incidents that no page has resolved stay with the next outage', () => {
   });
 });
 
-test('an outage without a page is kept for its end, if an earlier one has left it an open incident', () => {
+test('an outage without a page is kept until it ends if it inherited an open incident from an earlier outage', () => {
   const since = new Date(0).toISOString();
   const outage = { since, downSince: since, told: [], incidents: ['HELD'], revision: 1 };
   const check = { isServed: true, since: 0, now: 0 };

@@ -35,7 +35,7 @@ export const withServices: Config = {
   datastores: { sessions: { ...sessions, ecsServices: { [east]: [web], [west]: [web, worker] } } },
 };
 
-/** No path is named, and the only services run in us-east-1. */
+/** No network path is declared, and the only services run in us-east-1. */
 export const unpeered: Config = {
   ...config,
   datastores: { sessions: { ...sessions, network, ecsServices: { [east]: [web] } } },
@@ -100,7 +100,7 @@ const regionBack = regionBackPage({ ...pair, here: east, there: west }, [moved('
 
 const pick = (pages: Readonly<Record<string, Page>>): Page => Object.values(pages)[0] as Page;
 
-/** Pages whose words depend on the configuration, on a game day, or on another open problem. */
+/** Pages whose wording depends on the configuration, a game day, or another open problem. */
 export const pagesWithCaveats: readonly (readonly [string, Page, Config])[] = [
   ['with services: an approval request', question, withServices],
   ['with services: a failover', failover(), withServices],

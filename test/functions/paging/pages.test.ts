@@ -24,7 +24,7 @@ import { approvalIn, aRun } from '../../support/run.ts';
 import { ago, east, instant, now, outside, sessions, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';
 
-/** These tests check the facts and commands that a page must contain. Its wording is free. */
+/** These tests check the facts and commands that a page must contain, not its exact wording. */
 
 const datastore = 'sessions';
 const outage = instant(ago(120));
@@ -78,17 +78,17 @@ const ask = (
   const page = questionPage({ run, assessment, request, region: west, token: 'AQC+/==', detail, outage });
   return { asked, request, ...messageOf(page) };
 };
-/** The requests in a page that people can paste. Each is on its own line. */
+/** Returns the requests in a page that an operator can paste. Each is on its own line. */
 const requestsIn = ({ body }: Message) =>
   body.split('\n').flatMap((line) => (line.trim().startsWith('{') ? [FailoverRequest.parse(JSON.parse(line))] : []));
 
 const nasty = `line\r\nbreak \u001b[31mred\u0007 \u202e Ünicode ${'long '.repeat(50)}`;
 test.each<[string, Message]>([
   ['an outcome', ended({ reason: nasty, degraded: [nasty], switchNote: nasty, approvedBy: nasty })],
-  ['a call for help', help({ error: { Error: nasty, Cause: nasty } })],
+  ['a HELP page', help({ error: { Error: nasty, Cause: nasty } })],
   ['a difference', difference(nasty, nasty)],
-  ['a question', ask({ dataArriving: { verdict: 'unknown', detail: nasty } })],
-  ['a question about separation', ask({}, { action: 'separate', detail: nasty })],
+  ['an approval request', ask({ dataArriving: { verdict: 'unknown', detail: nasty } })],
+  ['an approval request about separation', ask({}, { action: 'separate', detail: nasty })],
 ])('text quoted in %s cannot forge a line, and SNS accepts the subject', (_, { subject, body }) => {
   expect(subject).toMatch(/^[\x20-\x7e]{1,100}$/);
   expect(body).toMatch(/^[^\p{Cc}\p{Bidi_Control}]*(\n[^\p{Cc}\p{Bidi_Control}]*)*$/u);
@@ -117,7 +117,7 @@ test.each<[what: string, page: ReturnType<typeof ask>, facts: string[]]>([
   ['a loss that grows', ask({ badSince: undefined }), ['may still be accepting writes']],
   ['a separation', ask({}, { action: 'separate', detail: 'it is late' }), ['It is late', 'cannot be undone', east]],
   ['one from an unknown primary', ask({ roles: unseen }, { action: 'separate', run: byNobody }), ['cannot be undone']],
-])('a question to people has the commands for both answers: %s', (_, { asked, body }, facts) => {
+])('an approval request has the commands to approve and decline: %s', (_, { asked, body }, facts) => {
   expect(approvalIn(body, 'ada')).toEqual({ approvedBy: 'ada', ...asked });
   expect(body).toContain("aws stepfunctions send-task-success --region us-west-2 --task-token 'AQC+/=='");
   expect(body).toContain("aws stepfunctions send-task-failure --region us-west-2 --task-token 'AQC+/=='");
@@ -149,9 +149,9 @@ test.each<[isOverride: boolean, what: string, facts: Partial<Evidence>]>([
   [false, 'the witness is the only source', byWitness],
   [false, 'a test write is the only source', unconfirmable(seen.write, seen.noWitness, seen.noAlarm)],
   [false, 'a client alarm is the only source', unconfirmable(seen.noPath, seen.noWitness, seen.alarm)],
-  [true, 'the only source is silent', witnessSilent],
+  [true, 'the only source is not responding', witnessSilent],
   [true, 'the only source contradicts', unconfirmable(seen.noPath, confirmation('primaryApi', 'up'), seen.noAlarm)],
-  [true, 'a write in the primary Region passes', unconfirmable({ ...seen.noPath, verdict: 'up' }, seen.witness)],
+  [true, 'a write in the primary Region succeeds', unconfirmable({ ...seen.noPath, verdict: 'up' }, seen.witness)],
   [true, 'a client alarm cannot be read', unconfirmable(seen.witness, confirmation('clientView', 'unknown'))],
   [true, 'a second source is configured', { ...byWitness, isUnconfirmable: false }],
   [true, 'no source is configured', unconfirmable(seen.noPath, seen.noWitness, seen.noAlarm)],
@@ -164,17 +164,17 @@ test.each<[isOverride: boolean, what: string, facts: Partial<Evidence>]>([
   }
 });
 
-test('a run of an earlier release kept no last check, so its approval is told by the first one', () => {
+test('a run from an earlier release did not store its final check, so its approval is described using the first check', () => {
   const assessment = checked(byWitness);
   const { body } = ended({ approvedBy: 'ada', objections: assessment.decision.objections }, [], { assessment });
   expect(body).toContain('the approval was used instead');
 });
 
-test('an approval was an override after all if the only source no longer confirmed right before the call', () => {
+test('an approval counts as an override if the only source stopped confirming the outage just before the call', () => {
   expect(afterApproving(byWitness, witnessSilent)).toContain('Overridden: TooFewConfirmations: the outage has 0');
 });
 
-/** The two pages on which people decide about a failover: the question, and the hold of a run. */
+/** The two pages on which an operator decides about a failover: the approval request and the held run. */
 const decisions = (facts: Partial<Evidence>, run = aRun()): string[] => {
   const outcome = outcomeWith({ outcome: 'held', overrideWith: { datastore } });
   const held = outcomePage({ outcome, state: { run, assessment: assessmentOf(facts) }, availability: unserved });
@@ -186,7 +186,7 @@ test.each<[risks: string[], what: string, ownReach: Verdict, primaryApi: Verdict
   [['waiting'], 'only its cache is down', 'down', 'up', 'down'],
   [['failing over'], 'only replication is broken', 'up', 'up', 'up'],
   [['failing over', 'waiting'], 'the link or the cache may be down', 'down', 'up', 'unknown'],
-])('people who decide read the risks of %j if %s', (risks, _, ...[reach, api, clients]) => {
+])('the operator who decides is shown the risks of %j if %s', (risks, _, ...[reach, api, clients]) => {
   const confirmations = [
     confirmation('ownReach', reach),
     confirmation('primaryApi', api),
@@ -195,7 +195,7 @@ test.each<[risks: string[], what: string, ownReach: Verdict, primaryApi: Verdict
   for (const body of decisions({ confirmations })) expect(body.match(/(?<=^Risk of )[^:]+/gm) ?? []).toEqual(risks);
 });
 
-test('a Region that is not preferred sends people to the preferred one, unless that cannot act or they chose', () => {
+test('a Region that is not preferred defers to the preferred Region, unless that Region cannot act or an operator has chosen', () => {
   const defers = (body: string) => body.includes(`First check for a page from ${outside}`);
   expect(decisions({ preferred: outside }).map(defers)).toEqual([true, true]);
   expect(decisions({ preferred: outside, preferredUnable: 'it is dark' }).map(defers)).toEqual([false, false]);
@@ -205,7 +205,7 @@ test('a Region that is not preferred sends people to the preferred one, unless t
 test.each([
   [true, 'heartbeats stopped before the data did', 200_000],
   [false, 'replication lagged', 390_000],
-])('a page doubts its estimate of the loss: %s, if %s', (isDoubted, _, lossBoundMs) => {
+])('a page qualifies its loss estimate: %s, if %s', (isDoubted, _, lossBoundMs) => {
   const facts: Partial<Evidence> = {
     badSince: ago(120),
     target: { faults: [], lossBoundMs, recoveryPoint: ago(520) },
@@ -214,12 +214,12 @@ test.each([
   expect(ask(facts).body).toMatch(/Expected loss: about 6\.7 min.*LossAboveLimit: up to 6\.7 min/s);
 });
 
-test('the page of an approved failover lists its objections as overridden', () => {
+test('the page for an approved failover lists its objections as overridden', () => {
   const objections = [{ guard: 'LossAboveLimit' as const, reason: 'r' }];
   expect(ended({ objections, approvedBy: 'bob' }).body).toContain('Overridden: LossAboveLimit');
 });
 
-test('the page of a held run lists each objection, and the request that overrides them', () => {
+test('the page for a held run lists each objection, and the request that overrides them', () => {
   const overrideWith = { datastore, override: ['DataUnknown'], reason: 'r', requestedBy: 'ada' };
   const objections = [{ guard: 'DataUnknown' as const, reason: 'not read' }];
   const page = ended({
@@ -236,14 +236,14 @@ test('the page of a held run lists each objection, and the request that override
   expect(ended({ outcome: 'planned', plan, overrideWith: { datastore } }).body).toContain('c: b -> a');
 });
 
-test('an approval that comes after the Region was promoted by hand does not lead to another decision', () => {
+test('an approval that comes after the Region was promoted manually does not lead to another decision', () => {
   const stopped = caught(planChanged('hold', { code: 'AlreadyPrimary', reason: 'r' }));
   const page = ended({ outcome: 'held', heldBy: 'PlanChanged', overrideWith: { datastore } }, [], { stopped });
   expect(page.body).toContain('The situation has changed');
   expect(requestsIn(page)).toEqual([]);
 });
 
-test('a run that its last check stopped offers a dry run, and no override of guards that are out of date', () => {
+test('a run that its final check stopped offers a dry run instead of overriding outdated guards', () => {
   const stopped = caught(planChanged('hold', { code: 'TargetUnfit', reason: 'r' }));
   const objections = [{ guard: 'TooFewConfirmations' as const, reason: 'r' }];
   const page = ended({ outcome: 'held', heldBy: 'PlanChanged', objections, overrideWith: { datastore } }, [], {
@@ -258,7 +258,7 @@ const published = { epoch, promotedAt: instant(now) };
 const acknowledgementIn = ({ body }: Message) =>
   /--region (\S+) --name \S+acknowledged .*--value '([^']+)'/.exec(body) ?? [];
 
-test('the page of a failover has its figures, the open tasks, and the command that ends the cooldown without the lost Region', () => {
+test('the page for a failover has its figures, the open tasks, and the command that ends the cooldown without the lost Region', () => {
   const page = ended(
     { ...published, degraded: ['the DNS record stays'], rtoMs: 31_000, rpoBoundMs: 800, recoveryPoint: instant(point) },
     [east],
@@ -271,7 +271,7 @@ test('the page of a failover has its figures, the open tasks, and the command th
   expect(Acknowledgement.parse(JSON.parse(value))).toMatchObject({ epoch: 2, region: west, promotedAt: instant(now) });
 });
 
-test('the page of a failover says that Reconcile repeats the DNS change, and not the change of the group', () => {
+test('the page for a failover says that Reconcile repeats the DNS change, and not the change of the group', () => {
   const verification = { verifiedAt: instant(now), differences: ['d'] };
   const repeats = (differenceCodes?: ['RecordNotChanged']) =>
     ended({ ...published, degraded: ['d'] }, [], { verification: { ...verification, differenceCodes } }).body.includes(
@@ -288,7 +288,7 @@ test.each<[string, Message]>([
     ended(published, [east], { publication: [{ failed: { Error: 'Other' } }, { failed: { Error: 'Superseded' } }] }),
   ],
   ['nothing was published', ended({ promotedAt: instant(now) }, [east])],
-  ['the Region is separated, and people must rebuild', ended({ ...published, outcome: 'separated' }, [east])],
+  ['the Region is separated, and an operator must rebuild', ended({ ...published, outcome: 'separated' }, [east])],
 ])('a page has no command to end the cooldown if %s', (_, page) => {
   expect(acknowledgementIn(page)).toEqual([]);
 });
@@ -306,11 +306,11 @@ test.each<[done: RegExp, parts: Parameters<typeof help>[0]]>([
   [/passed at 11:58.*\n.*published at 12:00/, { intent: { ...called, verifiedAt: outage, publishedAt: instant(now) } }],
   [/Parameter: failed \(Superseded\).\n.*record: changed/, half],
   [/record: failed \(Superseded\)/, { intent: called, state: { publication: [failed, failed] } }],
-])('a call for help says what was done: %s', (done, parts) => {
+])('a HELP page says what was done: %s', (done, parts) => {
   expect(help(parts).body).toMatch(done);
 });
 
-test('after a promotion call, a call for help does not use older evidence to say that the cache accepts writes', () => {
+test('after a promotion call, a HELP page does not use older evidence to say that the cache accepts writes', () => {
   const state = {
     assessment: assessmentOf({
       confirmations: [confirmation('ownReach', 'up')],
@@ -327,7 +327,7 @@ test('after a promotion call, a call for help does not use older evidence to say
     expect(first({ intent: noted })).toMatch(/^Unknown whether clients can write/);
 });
 
-test('after a switchover that was taken back, the page does not call this Region the primary', () => {
+test('after a switchover was reverted, the page does not call this Region the primary', () => {
   const { body } = help({ intent: { ...called, verifiedAt: instant(now) }, error: { Error: 'AnotherRegionPromoted' } });
   expect(body).toMatch(/^Unknown whether clients can write: us-west-2 accepted writes, but another Region is/);
 });
@@ -351,7 +351,7 @@ test('a promotion that Reconcile finished says if the new primary came back empt
   );
 });
 
-test('a call for help has the cause, the remedy and the request to try again', () => {
+test('a HELP page has the cause, the remedy and the request to try again', () => {
   const page = help();
   for (const fact of ['throttled', 'Do this.']) expect(page.body).toContain(fact);
   expect(requestsIn(page)).toMatchObject([{ datastore }]);
@@ -381,38 +381,44 @@ test.each([
   [false, 'SeparationTimedOut'],
   [false, 'AnotherRegionPromoted'],
   [false, 'PublicationFailed'],
-])('a call for help offers the separation command: %s after %s', (offered, name) => {
+])('a HELP page offers the separation command: %s after %s', (offered, name) => {
   expect(help({ error: { Error: name }, lastResort: separate }).body.includes(printed(separate))).toBe(offered);
 });
 
 test.each<[offered: boolean, what: string, name: string, message: string, state: Partial<RunState>]>([
-  [false, 'the own API is not responding', 'PromotionTimedOut', withCode('OwnApiUnread', 'm'), {}],
-  [false, 'the cluster takes writes', 'PromotionTimedOut', withCode('TakesWrites', 'm'), {}],
+  [false, 'the local API is not responding', 'PromotionTimedOut', withCode('OwnApiUnread', 'm'), {}],
+  [false, 'the cluster accepts writes', 'PromotionTimedOut', withCode('TakesWrites', 'm'), {}],
   [false, 'another cluster has left', 'SeparationNotCalled', withCode('SecondSeparation', 'm'), {}],
   [false, 'the promotion was throttled', 'PromotionRefused', 'm', { promotionError: { Error: 'PromotionThrottled' } }],
   [false, 'the separation was throttled', 'SeparationRefused', 'm', { separationError: { Error: 'Throttling' } }],
   [false, 'the last check objected', 'SeparationNotCalled', 'm', { separationError: { Error: 'PlanChanged' } }],
-  [true, 'people only wrote of throttling', 'SeparationNotCalled', 'ApprovalDeclined: Throttled, I think', {}],
-])('a call for help offers the separation: %s if %s, and shows no code', (offered, _, name, message, state) => {
+  [
+    true,
+    "only an operator's text mentions throttling",
+    'SeparationNotCalled',
+    'ApprovalDeclined: Throttled, I think',
+    {},
+  ],
+])('a HELP page offers the separation: %s if %s, and shows no code', (offered, _, name, message, state) => {
   const { body } = help({ error: caught({ name, message }), state, lastResort: separate });
   expect(body.includes(printed(separate))).toBe(offered);
   expect(body).not.toContain('[');
 });
 
-test('a call for help says that the test write passed, and advises no separation, if only the API is late', () => {
+test('a HELP page says that the test write succeeded, and advises no separation, if only the API is late', () => {
   const error = caught({ name: 'PromotionTimedOut', message: withCode('TakesWrites', 'm') });
   const { body } = help({ error, remedy: 'Consider a separation.', intent: intent(2) });
   expect(body).toContain(`Test write in ${west}: passed.`);
   expect(body).not.toContain('separation');
 });
 
-test('the page of a separated datastore leads to the rebuild steps, and offers no other run', () => {
+test('the page for a separated datastore leads to the rebuild steps, and offers no other run', () => {
   expect(requestsIn(difference('Separated'))).toEqual([]);
   for (const { body } of [difference('Separated'), ended({ outcome: 'separated' })])
     expect(body).toMatch(/new Global Datastore.*\{"datastore": "sessions"\}.*#rebuild-after-a-separation/s);
 });
 
-test('during an outage, people are told to wait for a change, and a primary does not read what it would lose', () => {
+test('during an outage, the page advises waiting for a change, and a primary does not show an expected loss', () => {
   const page = (parts: Partial<Evidence>): string =>
     messageOf(unservedPage({ ...facts, ...assessmentOf(parts), availability: unserved })).body;
   expect(page({ change: { status: 'modifying', since: now } })).toMatch(/Wait a few minutes.*Expected loss/s);
@@ -422,7 +428,7 @@ test('during an outage, people are told to wait for a change, and a primary does
   expect(page({ roles, change: { status: 'primary-only', since: now } })).toContain('no other Region can take over');
 });
 
-test('a Region that cannot read its own role assesses no promotion of itself', () => {
+test('a Region that cannot read its own role does not assess its own promotion', () => {
   const seen = assessmentOf({ roles: { here: 'unknown', disagree: [] }, preferred: east });
   const { body } = messageOf(unservedPage({ ...facts, ...seen, availability: unserved }));
   expect(body).toContain('us-west-2 cannot read its own role');
@@ -447,7 +453,7 @@ test.each<[advice: string, state: Availability['state'], preferred: string, publ
   },
 );
 
-test('a request that nobody approved is not offered again while clients are served', () => {
+test('a request that nobody approved is not offered again while clients can write', () => {
   const outcome = outcomeWith({ outcome: 'held', heldBy: 'Unanswered', overrideWith: { datastore } });
   const page = (availability: Availability) =>
     outcomePage({ outcome, state: { run: byHand, assessment: assessmentOf() }, availability });
@@ -455,7 +461,7 @@ test('a request that nobody approved is not offered again while clients are serv
   expect(page(unserved).requests).toHaveLength(1);
 });
 
-test('a run that tells people to wait offers its override only for later', () => {
+test('a run that tells operators to wait offers its override only for later', () => {
   const objections = [{ guard: 'ChangeInProgress', reason: 'r' } as const];
   const outcome = outcomeWith({ outcome: 'held', objections, overrideWith: { datastore } });
   const assessment = assessmentOf({ change: { status: 'modifying', since: now } });
@@ -465,7 +471,7 @@ test('a run that tells people to wait offers its override only for later', () =>
   });
 });
 
-test('a switchover that an outage holds offers the failover', () => {
+test('a switchover that is blocked by an outage offers a failover', () => {
   const outcome = outcomeWith({ outcome: 'held', objections: [{ guard: 'OutageInProgress', reason: 'r' }] });
   const page = (availability: Availability) =>
     outcomePage({
@@ -487,7 +493,7 @@ test('a switchover that an outage holds offers the failover', () => {
   ).toEqual([]);
 });
 
-test('without a confirmation, a page names no limit of the loss, and the risks of both choices', () => {
+test('without a confirmation, a page does not give a loss limit, and shows the risks of both choices', () => {
   const { decision, evidence } = assessmentOf();
   const availability = { state: 'unknown', detail: 'd' } as const;
   const { body } = messageOf(
@@ -531,6 +537,6 @@ test.each([
   expect(body.includes('PromotionUntried')).toBe(isAdvised);
 });
 
-test('a dry run to which nothing objects does not lead to the section on holds', () => {
+test('a dry run without objections does not link to the runbook section on holds', () => {
   expect(ended({ outcome: 'planned' }).body).toMatch(/^Runbook: docs\/runbook\.md#after-it-is-over$/m);
 });

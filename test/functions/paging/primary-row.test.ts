@@ -19,7 +19,7 @@ const served = { state: 'served', detail: 'a test write succeeded' } as const;
 const rowWith = (parts: Partial<Seen>) =>
   primaryRow({ here: west, name: 'sessions', published: parameters(old, old), availability: served, ...parts });
 
-test('a row is ok if all sources name one primary, and clients are served', () => {
+test('a row is ok if all sources report the same primary and clients can write', () => {
   expect(rowWith({ groups: new Map([[west, answer(groupView(east))]]) })).toEqual({
     datastore: 'sessions',
     state: 'ok',
@@ -49,12 +49,12 @@ test.each<[string, Partial<Seen>, object]>([
     { primary: 'us-east-1, DISPUTED', doubts: 'ElastiCache in us-west-2 reports us-west-2' },
   ],
   [
-    'a Region that is cut off has heard of its successor',
+    'a Region that is isolated has heard of its successor',
     { here: east, published: parameters(dark, old), successor: { epoch: { counter: 2, region: west } } },
     { primary: 'us-east-1, DISPUTED', doubts: 'epoch 2 reports us-west-2; could not read a parameter in us-west-2' },
   ],
   [
-    'a Region that is cut off still takes writes',
+    'a Region that is isolated still accepts writes',
     { here: east, published: parameters(dark, old), groups: new Map([[west, dark]]) },
     { primary: east, doubts: 'could not read a parameter in us-west-2' },
   ],
@@ -63,13 +63,13 @@ test.each<[string, Partial<Seen>, object]>([
     { availability: { state: 'unserved', detail: 'OOM' } },
     { primary: east, clients: 'Clients cannot write: OOM.' },
   ],
-  ['DNS leads its clients elsewhere', { availability: { ...served, dns: stranded } }, { primary: east }],
+  ['DNS points its clients elsewhere', { availability: { ...served, dns: stranded } }, { primary: east }],
   [
     'no endpoint is published here',
     { published: parameters(answer(undefined), old), availability: undefined },
     { primary: 'unknown', epoch: 'unknown', clients: expect.stringContaining('Unknown whether') },
   ],
-])('a row asks for attention if %s', (_, parts, row) => {
+])('a row is flagged if %s', (_, parts, row) => {
   expect(rowWith(parts)).toMatchObject({ state: 'ATTENTION', ...row });
 });
 

@@ -22,7 +22,7 @@ const warnings = (cache: Listing, seen: Partial<Question>) =>
 
 test.each<[string, Listing, Partial<Question>]>([
   ['none is listed', listing([], false), {}],
-  ['one runs beside the cluster', listing([east, west], false), { services: [silent] }],
+  ['one runs alongside the cluster', listing([east, west], false), { services: [silent] }],
   ['one has a path to it', listing([east, west], true), { services: [idle] }],
   ['one of two has tasks', listing([west], true), { services: [idle, { region: west, state: 'follows' }] }],
 ])('nothing is said about the services if %s', (_, cache, seen) =>
@@ -60,12 +60,12 @@ const apart = listing([], false);
 test.each<[string, Listing, Partial<Question>, boolean]>([
   ['clients leave a Region without a path', apart, { from: east }, true],
   ['that Region may only be cut off', apart, { from: east, origin: 'silent' }, true],
-  ['the application may still be at home', { ...apart, home: east }, { from: west }, true],
+  ['the application may still be in the home Region', { ...apart, home: east }, { from: west }, true],
   ['only another offer leaves the Region', apart, { from: east, to: east, alternatives: [west] }, true],
   ['the only services are there', listing([east], false), {}, true],
   ['that Region is lost', listing([east], false), { from: east, origin: 'lost' }, false],
-  ['a path is named', listing([east], true), { from: east }, false],
-  ['other services run beside the cluster', listing([east, west], false), {}, false],
+  ['a path is declared', listing([east], true), { from: east }, false],
+  ['other services run alongside the cluster', listing([east, west], false), {}, false],
 ])('a missing path is named if %s: %#', (_, cache, seen, isNamed) =>
   expect(printed(pathWarning(cache, { stage: 'offered', to: west, ...seen }))).toMatch(
     isNamed ? /^Applications in us-east-1 can use a cluster in us-west-2 only if.*\(reachesOthers\)\.$/ : /^$/,

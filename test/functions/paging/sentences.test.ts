@@ -30,7 +30,7 @@ import { ago, east, instant, now, outside, sessions, west } from '../../support/
 import { intent } from '../../support/standing.ts';
 import { catalog } from '../backups/a-backup.ts';
 
-/** A situation, its page, and words that the page must have and lack. `todo` is how line 2 begins. */
+/** A situation, its page, and text that the page must and must not contain. `todo` is the start of line 2. */
 type Row = [what: string, page: Page, says: { subject?: RegExp; todo?: string; has?: string; lacks?: string }];
 
 const expectWords = (...[, page, { subject = /./, todo = '', has = '', lacks = 'undefined' }]: Row): void => {
@@ -84,12 +84,12 @@ test.each<Row>([
   ],
   ['a reminder of why they cannot', difference('RecordConflict', stranded, true), { todo: 'Make the DNS record' }],
   [
-    'its end, beside another',
+    'its end, alongside another',
     settled(['NoStandby'], ['RunAtWork']),
     { todo: 'Still open: RunAtWork. Follow the instructions in its' },
   ],
   [
-    'its end, beside two',
+    'its end, alongside two',
     settled(['NoStandby'], ['RunAtWork', 'ManyShards']),
     { has: 'the instructions in their pages' },
   ],
@@ -101,7 +101,7 @@ test.each<Row>([
     { todo: 'No action is needed', has: 'only if the primary is not where you want it' },
   ],
   ['the same, with DNS elsewhere', runFailedPage({ ...here, availability: stranded, failure: 'X' }), { todo: forDns }],
-])('the page of a difference: %s', expectWords);
+])('the page for a difference: %s', expectWords);
 
 const over = (parts: Partial<Parameters<typeof overPage>[0]>): Page =>
   overPage({ ...inOutage, availability: served, until: instant(now), ...parts });
@@ -159,17 +159,17 @@ test.each<Row>([
     { subject: /promotion in progress$/, todo: 'Wait: the promotion' },
   ],
   ['it has taken ten minutes', down(changing(ago(600))), { todo: 'Contact AWS Support' }],
-  ['another change is under way', down(changing()), { subject: /change in progress$/ }],
+  ['another change is in progress', down(changing()), { subject: /change in progress$/ }],
   ['people declined', down({}, { declinedAt: instant(now) }), { has: 'The failover was declined at 12:00:00' }],
   ['they declined in an earlier outage', down({}, { declinedAt: instant(ago(121)) }), { lacks: 'declined' }],
   ['another Region comes first', down({ preferred: outside }), { todo: `First check for a page from ${outside}` }],
   [
-    'our login is refused',
+    'our credentials are rejected',
     down(cooling, { beside: { ...nothingBeside, unread: 'WRONGPASS' }, availability: unknown }),
     { todo: 'Repair the cache', has: 'could not be read: WRONGPASS' },
   ],
   [
-    'nobody outside was asked',
+    'no outside source was checked',
     down({ ...noOutageSeen, confirmations: [] }),
     { has: 'DataUnknown,TooFewConfirmations', lacks: 'TooFewConfirmations:' },
   ],
@@ -196,7 +196,7 @@ test.each<Row>([
 ])('the page during an outage: %s', expectWords);
 
 type Closing = Partial<Parameters<typeof outcomePage>[0]>;
-/** The page of a run that ends in this state. */
+/** Returns the page for a run that ends in this state. */
 const closed = (parts: Partial<RunState>, more: Closing = {}, also: Partial<Outcome> = {}): Page => {
   const state = { run: aRun(), ...parts };
   const outcome = { ...outcomeOf(state, { region: west, closedAt: instant(now) }), ...also };
@@ -209,21 +209,25 @@ const arriving = { dataArriving: { verdict: 'arriving', detail: 'd' }, badSince:
 const declined = { assessment: assessmentOf(), unapproved: { Error: 'ApprovalDeclined' } };
 
 test.each<Row>([
-  ['clients are served again', held(cooling, {}, { availability: served }), { todo: 'No action is needed' }],
-  ['only those of DNS are not', held(cooling, {}, { availability: stranded }), { todo: forDns }],
+  ['clients can write again', held(cooling, {}, { availability: served }), { todo: 'No action is needed' }],
+  ['only DNS clients cannot write', held(cooling, {}, { availability: stranded }), { todo: forDns }],
   [
-    'people declined, and DNS is elsewhere',
+    'an operator declined, and DNS is elsewhere',
     closed({ ...declined, run: aRun(byHand) }, { availability: stranded }),
     { todo: forDns },
   ],
-  ['nobody knows who can write', held(cooling, {}, { availability: unknown }), { todo: 'First find out' }],
-  ['the same, and a person asked', held(noOutageSeen, byHand, { availability: unknown }), { todo: 'First find out' }],
+  ['it is unknown whether clients can write', held(cooling, {}, { availability: unknown }), { todo: 'First find out' }],
+  [
+    'availability is unknown, and an operator started the run',
+    held(noOutageSeen, byHand, { availability: unknown }),
+    { todo: 'First find out' },
+  ],
   ['change in progress', held(changing()), { subject: /change in progress$/, todo: 'Wait a few minutes' }],
-  ['another run is at work', closed({ run: aRun({ claim: 'refused' }) }), { subject: /another run is active$/ }],
+  ['another run is in progress', closed({ run: aRun({ claim: 'refused' }) }), { subject: /another run is active$/ }],
   ['nothing was assessed', closed({}), { lacks: 'fail over' }],
   ['confirmations are missing', held({ ...arriving, confirmations: [] }, byHand), { has: 'Replication from' }],
   ['it is a dry run', held(cooling, { mode: 'dry-run' }), { has: 'A real run would stop.\nCoolingDown: the last' }],
-])('the page of a run that changed nothing: %s', expectWords);
+])('the page for a run that changed nothing: %s', expectWords);
 
 test.each(['CoolingDown: any words', 'other words'])(
   'a guard that decided has one line, if the reason is "%s"',
@@ -259,7 +263,7 @@ test.each<Row>([
   ],
   ['the approver gave no name', failover({ approvedBy: unnamed }), { has: 'Approved anonymously', lacks: unnamed }],
   ['DNS is left, and automation is off', failover({}, {}, withoutDns), { has: 'will not retry until' }],
-])('the page of a run that moved the primary: %s', expectWords);
+])('the page for a run that moved the primary: %s', expectWords);
 
 const assessment = assessmentOf({}, 'ask');
 const asking = { owner: 'me', now: new Date(now), seconds: 900 };
@@ -282,12 +286,12 @@ const timedOut = {
 
 test.each<Row>([
   [
-    'a question of a requester without a name',
+    'an approval request from an anonymous requester',
     questionPage({ ...here, run: aRun({ ...byHand, requestedBy: undefined }), assessment, request, token: 't' }),
     { has: 'Someone started this run' },
   ],
   [
-    'a question about a great loss, beside another standby',
+    'an approval request about a large loss, with another standby',
     questionPage({
       ...here,
       run: aRun(),
@@ -299,7 +303,7 @@ test.each<Row>([
     { todo: 'First check whether another standby has more recent data' },
   ],
   [
-    'a question during an overdue promotion',
+    'an approval request during an overdue promotion',
     questionPage({ ...here, run: aRun(), assessment: assessmentOf(changing(now - 400_000)), request, token: 't' }),
     { todo: 'The promotion requested at 11:53:20 UTC is overdue. Contact AWS Support or approve a second attempt' },
   ],
@@ -313,7 +317,7 @@ test.each<Row>([
     testPage({ deployment: unnamedDeployment, region: west, by: undefined, now: new Date(now) }),
     { todo: 'Let the sender know' },
   ],
-])('the page of %s', expectWords);
+])('the page for %s', expectWords);
 
 const separation = requestOf({ ...request.asked, action: 'separate' }, asking);
 test.each<[what: string, page: Page, troubles: Partial<Page>]>([
@@ -323,7 +327,7 @@ test.each<[what: string, page: Page, troubles: Partial<Page>]>([
     { opens: 'SEPARATE' },
   ],
   ['a declined request', closed(declined), { ends: ['APPROVE'] }],
-  ['the end of an error of Reconcile', settled(['AccessDenied']), { ends: ['DIFFERENCE/AccessDenied', 'HELP'] }],
+  ['the resolution of a Reconcile error', settled(['AccessDenied']), { ends: ['DIFFERENCE/AccessDenied', 'HELP'] }],
 ])('%s opens or ends its own incident', (_, page, troubles) => {
   expect(page).toMatchObject(troubles);
 });
@@ -332,7 +336,7 @@ test('outside an outage, a request with overrides is not called a failover', () 
   expect(overrideRequest(west, { datastore: 'sessions' }).why).toBe('To override the guards');
 });
 
-test('a value of a request that is no text appears as JSON in its gdf command', () => {
+test('a request value that is not a string appears as JSON in its gdf command', () => {
   const command = commandOf({ region: west, machine: 'restore', input: { cache: 'catalog', backup: 7 } });
   expect(printed(command)).toBe('gdf restore catalog --region us-west-2 --backup 7');
 });
@@ -355,7 +359,7 @@ test.each<[wakes: boolean, what: string, Page]>([
   [true, 'its pause ended early', moved({ ...demoted, hasLapsed: true })],
   [true, 'a paused node was replaced', moved({ ...demoted, brokenBy: 'Replaced' })],
   [true, 'its mark is lost', moved({ ...demoted, isMarkLost: true })],
-  [true, 'the old primary took writes', moved({ ...counted, areRolesTrue: true })],
+  [true, 'the old primary accepted writes', moved({ ...counted, areRolesTrue: true })],
   [true, 'the old primary is not demoted', moved({ ...aFence, areRolesTrue: true })],
   [false, 'secondaries say master', moved({ ...counted, demotedAt: undefined })],
   [false, 'an earlier release gave no count', moved({ ...counted, areRolesTrue: true, changes: undefined })],
@@ -365,7 +369,7 @@ test.each<[wakes: boolean, what: string, Page]>([
   [true, 'its run died', finished(aFence)],
   [false, 'its run died, and no pause was wanted', finished(undefined)],
   [true, 'its run died, and it took ten minutes without a pause', finished(undefined, 600)],
-])('a lossy switchover wakes people: %s, if %s', (wakes, _, page) => {
+])('a lossy switchover opens an incident: %s, if %s', (wakes, _, page) => {
   expect([page.wakes === true, printed(composed(page).todo).includes('Notify the data owners')]).toEqual([
     wakes,
     wakes,
@@ -381,7 +385,7 @@ test('a lossy switchover says since when writes are at risk, unless older ones m
   ).not.toContain('accepted after');
 });
 
-test('the end of a false epoch still advises the restart of its clients', () => {
+test('the resolution of a false epoch still advises restarting its clients', () => {
   const { todo } = composed(settled(['PrimaryNotAnnounced (false epoch)']));
   expect(todo).toContain('restart the clients that follow the key');
 });

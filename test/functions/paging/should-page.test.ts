@@ -12,20 +12,20 @@ import { instant, now, west } from '../../support/sessions.ts';
 const dryByGdf = executionOf(gdfExecutionName('sessions', { id: '20261123T120000Z-1', isDry: true }));
 
 test.each<[silence: string | undefined, what: string, run: Partial<Run>]>([
-  [undefined, 'a person started it', { trigger: 'manual' }],
+  [undefined, 'an operator started it', { trigger: 'manual' }],
   ['GdfShowsIt', 'gdf shows its plan', { trigger: 'manual', mode: 'dry-run', execution: dryByGdf }],
   ['GameDayReports', 'a game day starts it again', { trigger: 'planned', requestedBy: gameDayRequester }],
   ['ReconcilePages', 'it is automatic, although clients cannot write', {}],
-])('the silence of a run that changed nothing: %s, where %s', (...[silence, , run]) => {
+])('the reason for not paging a run that changed nothing: %s, where %s', (...[silence, , run]) => {
   const state = { run: aRun(run), assessment: assessmentOf() };
   expect(whyRunIsSilent(state, outcomeOf(state, { region: west, closedAt: instant(now) }))).toBe(silence);
 });
 
 test.each<[silence: string | undefined, what: string, parts: Partial<RunState>]>([
-  [undefined, 'people declined it', { unapproved: { Error: 'ApprovalDeclined' } }],
+  [undefined, 'an operator declined it', { unapproved: { Error: 'ApprovalDeclined' } }],
   ['ReconcilePages', 'nobody answered it', { unapproved: { Error: 'States.Timeout' } }],
   ['ReconcilePages', 'its last check stopped it', { stopped: { Error: 'PlanChanged' } }],
-])('the silence of an automatic run in an outage: %s, where %s', (silence, _, parts) => {
+])('the reason for not paging an automatic run in an outage: %s, where %s', (silence, _, parts) => {
   const state = { run: aRun(), assessment: assessmentOf(), ...parts };
   expect(whyRunIsSilent(state, outcomeOf(state, { region: west, closedAt: instant(now) }))).toBe(silence);
 });

@@ -4,7 +4,7 @@ import { silences, whyNotDue } from '../../../functions/paging/silence.ts';
 import { aProblem } from '../../support/problem.ts';
 import { instant, now } from '../../support/sessions.ts';
 
-test('the README has a row for each reason of silence', () => {
+test('the README has a row for each reason for not paging', () => {
   const rows = readFileSync('functions/paging/README.md', 'utf8').match(/(?<=^\| `)\w+(?=` \| [^|]+\|$)/gm);
   expect(rows?.toSorted()).toEqual(silences.toSorted());
 });
@@ -13,6 +13,6 @@ test.each([
   ['AlreadyPaged', aProblem('A')],
   ['OtherPageTells', aProblem('B', { isMuted: true })],
   ['NotLasting', aProblem('B')],
-])('a problem that is not due is silent with %s', (reason, problem) => {
+])('a problem that is not due is suppressed with %s', (reason, problem) => {
   expect(whyNotDue(problem, [{ reason: 'A', lastSeenAt: instant(now), pagedAt: instant(now) }])).toBe(reason);
 });

@@ -41,7 +41,7 @@ test('a primary that is not published yet gets the remedy, although the verdict 
   expect(hasRemedy(differencePage(place, { reason: 'TakesNoWrites', detail: refused }))).toBe(true);
 });
 
-test('the refusal of a cluster that clients have left gets no remedy', () => {
+test('a rejected write to a cluster that clients have left does not get the remedy', () => {
   const inUse = { region: 'us-east-1', condition: 'refusing', refusal: 'NOREPLICAS', detail: refused } as const;
   expect((['planned', 'published'] as const).map((outcome) => hasRemedy(restore(outcome, { inUse })))).toEqual([
     true,

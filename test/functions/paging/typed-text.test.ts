@@ -16,7 +16,7 @@ import { config as deployed, instant, now, sessions, west } from '../../support/
 const config = { ...deployed, account: '111122223333', name: 'staging', runbook: 'https://wiki.example/runbook' };
 const session = { config, flags: ' --deployment staging --profile ops', awsFlags: ' --profile ops' };
 
-/** What mail, pager, chat and gdf show of a page. */
+/** Returns the text of a page as shown by email, the pager, chat and gdf. */
 const textsOf = (page: Page): readonly string[] => {
   const message = renderPage({ ...page, wakes: true }, config);
   const [incident] = pagerForms(message, { topicArn: 'arn:aws:sns:us-west-2:1:failover', now: new Date(now) });
@@ -42,8 +42,8 @@ describe.each<[string, (text: string) => Page]>([
   ['the reason of a switchover', (reason) => ended({ outcome: 'lossless' }, { mode: 'switchover', reason })],
   ['the name of an approver', (approvedBy) => ended({ outcome: 'lossy', approvedBy })],
   ['the reason of a decline', (reason) => ended({ heldBy: 'ApprovalDeclined', reason: `Declined: ${reason}` })],
-  ['the note of the switch', (switchNote) => ended({ switchNote })],
-  ['the guard of the switch', (reason) => ended({ objections: [{ guard: 'AutomationOff', reason }] })],
+  ['the note on the automation switch', (switchNote) => ended({ switchNote })],
+  ['the guard of the automation switch', (reason) => ended({ objections: [{ guard: 'AutomationOff', reason }] })],
   ['a forgotten switch', (detail) => differencePage(place, { reason: 'SwitchForgotten', detail })],
   [
     'the reason of a game day',

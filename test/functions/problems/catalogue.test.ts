@@ -5,7 +5,7 @@ import { printed } from '../../support/printed.ts';
 const rows = Object.entries<Row>({ ...differences, ...findings, ...restoreFindings });
 const namesOf = (matches: (row: Row) => boolean): string[] => rows.flatMap(([name, row]) => (matches(row) ? name : []));
 
-test('each row gives people a task', () => {
+test('each row gives operators a task', () => {
   expect(namesOf(({ todo }) => /^(Nothing|Do nothing|No action|Wait)/.test(printed(todo)))).toEqual([]);
 });
 

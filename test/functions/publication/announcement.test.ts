@@ -37,9 +37,12 @@ test.each([
     { refusal: 'NOPERM' },
     'the key failover:primary contains no epoch instead of "5 us-east-2" (the cache responds with NOPERM)',
   ],
-])('a key leads to the primary only if it names its Region, under an epoch at least as high: %j', (found, why) => {
-  expect(whyUnannounced(found, published)).toBe(why);
-});
+])(
+  "a key points to the primary only if it contains the primary's Region with an epoch that is at least as high: %j",
+  (found, why) => {
+    expect(whyUnannounced(found, published)).toBe(why);
+  },
+);
 
 test.each([
   ['', 5, undefined],
@@ -50,7 +53,7 @@ test.each([
   ['90001 us-west-2', 5, undefined],
   ['999999999999 us-east-2', 5, 1],
 ])(
-  'people hear of a key that is over an hour ahead of the clock: "%s" beside the counter %i',
+  'a key that is more than an hour ahead of the clock is reported: "%s" with the counter %i',
   (key, counter, facts) => {
     const known = { published: { ...published, counter }, now: Date.parse('2026-01-02T00:00:00Z') };
     expect(falseEpochIn({ epoch: parseEpoch(key) }, known)?.facts?.length).toBe(facts);

@@ -20,19 +20,19 @@ const judge = (here: string, facts: Partial<DnsFacts>) =>
 const holdsFor = (why: string | undefined) => why && expect.stringContaining(why);
 
 test.each<[what: string, why: string | undefined, facts: Partial<DnsFacts>]>([
-  ['Route 53 answers', undefined, {}],
+  ['Route 53 responds', undefined, {}],
   ['the run would create the record', undefined, { ...read(undefined), resolved: resolving('absent') }],
   ['Route 53 is down', `${record} could not follow the primary to us-west-2: the DNS record cannot be read`, down],
   ['the zone is denied, and nothing resolves', 'cannot be read', { record: failed('refused'), resolved: [] }],
   ['the record is foreign', 'not ours', read('proxy.example.internal', 'not ours')],
-  ['Route 53 is down, and the record leads here', undefined, { ...down, resolved: resolving(atRefuge) }],
-  ['the record is protected, and leads here', undefined, read(`${atRefuge}.`, 'protected')],
+  ['Route 53 is down, and the record points here', undefined, { ...down, resolved: resolving(atRefuge) }],
+  ['the record is protected, and points here', undefined, read(`${atRefuge}.`, 'protected')],
   [
-    'only the resolver says that it leads here',
+    'only the resolver reports that it points here',
     'protected',
     { ...read(atHome, 'protected'), resolved: resolving(atRefuge) },
   ],
-])('the clients of the record, if %s: %s', (_, why, facts) => {
+])('DNS clients, if %s: %s', (_, why, facts) => {
   expect(judge(west, facts)).toEqual(holdsFor(why));
 });
 
@@ -49,16 +49,21 @@ test.each<[to: string, what: string, why: string | undefined, facts: Partial<Dns
   [west, 'neither works', `${name} could not follow`, { ...down, ...finds('FlagUnseen') }],
   [west, 'the flag cannot be raised', 'FlagUnwritable', { ...down, ...finds('FlagUnwritable') }],
   [west, 'the flag has the wrong endpoint', 'EndpointWrong', { ...down, ...finds('TakeoverEndpointWrong') }],
-  [west, 'the name leads there already', undefined, { ...down, ...flagged, ...finds('FlagUnwritable') }],
-  [west, 'people pointed the name to a cluster', `points to ${atHome}`, { resolved: resolving(atHome, atHome) }],
+  [west, 'the name already points there', undefined, { ...down, ...flagged, ...finds('FlagUnwritable') }],
+  [west, 'operators pointed the name to a cluster', `points to ${atHome}`, { resolved: resolving(atHome, atHome) }],
   [outside, 'Route 53 is down', 'cannot be read', down],
   [outside, 'the flag goes, but the record stays', 'cannot be read', { ...down, ...flagged }],
   [east, 'the flag goes, and the record never left', undefined, { ...down, ...flagged, ...finds('FlagUnseen') }],
-  [east, 'the refuge is off without a flag', undefined, off],
-  [east, 'the refuge is off', 'the flag is raised, and us-west-2 could not delete it', { ...flagged, ...off }],
-  [east, 'the refuge is off, and nothing resolves', 'may be raised', { resolved: [], ...off }],
-  [east, 'the refuge cannot reach S3', 'FlagUnwritable', { ...flagged, ...finds('FlagUnwritable') }],
-  [east, 'the refuge is silent', 'is not responding', { ...flagged, ...refuge({ findings: failed('dark') }) }],
+  [east, 'the takeover Region is off without a flag', undefined, off],
+  [east, 'the takeover Region is off', 'the flag is raised, and us-west-2 could not delete it', { ...flagged, ...off }],
+  [east, 'the takeover Region is off, and nothing resolves', 'may be raised', { resolved: [], ...off }],
+  [east, 'the takeover Region cannot reach S3', 'FlagUnwritable', { ...flagged, ...finds('FlagUnwritable') }],
+  [
+    east,
+    'the takeover Region is not responding',
+    'is not responding',
+    { ...flagged, ...refuge({ findings: failed('dark') }) },
+  ],
 ])('with dns.takeover, a move to %s if %s: %s', (here, _, why, facts) => {
   expect(judge(here, { dns: { ...dns, takeover }, ...refuge(), ...facts })).toEqual(holdsFor(why));
 });

@@ -19,7 +19,7 @@ const set = (type: 'CNAME' | 'TXT', value: string, parts: Partial<RecordSet> = {
 const [toEast, toWest] = [set('CNAME', endpointOf(east)), set('CNAME', endpointOf(west))];
 const [epoch1, epoch2] = [set('TXT', `"1 ${east}"`), set('TXT', `"2 ${west}"`)];
 
-/** us-west-2 is published at epoch 2, and the DNS record still leads to us-east-1 at epoch 1. */
+/** us-west-2 is published at epoch 2, but the DNS record still points to us-east-1 at epoch 1. */
 const change = (sets = [toEast], epochSets = [epoch1], wanted = recordOf(west, 2)) =>
   dnsChange(wanted, { record: name, ttl: 5, sets, epochSets, endpoints: [endpointOf(west), endpointOf(east)] });
 const changes = (remove: readonly RecordSet[], create: readonly RecordSet[]) => ({ kind: 'change', remove, create });
@@ -29,14 +29,14 @@ const slow = (record: RecordSet) => ({ ...record, ttl: 60 });
 test.each<[what: string, found: DnsChange, expected: object]>([
   ['old values out and new ones in, with the epoch', change(), changes([toEast, epoch1], [toWest, epoch2])],
   ['a missing record is created', change([], []), changes([], [toWest, epoch2])],
-  ['the TTL that somebody set stays', change([slow(toEast)], []), changes([slow(toEast)], [toWest, epoch2].map(slow))],
-  ['a record that is right: only its epoch follows', change([toWest]), changes([epoch1], [epoch2])],
-  ['a record that was moved by hand is led back', change([toEast], [epoch2]), changes([toEast], [toWest])],
+  ['the TTL that someone set stays', change([slow(toEast)], []), changes([slow(toEast)], [toWest, epoch2].map(slow))],
+  ['a record that is correct: only its epoch follows', change([toWest]), changes([epoch1], [epoch2])],
+  ['a record that was changed manually is pointed back', change([toEast], [epoch2]), changes([toEast], [toWest])],
   ['an unreadable epoch is replaced', change([toWest], [set('TXT', 'x')]), changes([set('TXT', 'x')], [epoch2])],
   ['an epoch without a value is replaced', change([toWest], [blank]), changes([blank], [epoch2])],
-  ['all is right already', change([toWest], [epoch2]), { kind: 'none' }],
+  ['everything is already correct', change([toWest], [epoch2]), { kind: 'none' }],
   [
-    'all is right already, in capitals',
+    'everything is already correct, in capitals',
     change([set('CNAME', `${endpointOf(west).toUpperCase()}.`)], [epoch2]),
     { kind: 'none' },
   ],
@@ -52,7 +52,7 @@ test.each([`"3 ${east}"`, '"2 us-west-3"', `3 ${east}`])(
 );
 
 test.each<[string, DnsChange]>([
-  ["somebody's own host", change([set('CNAME', 'cache.example.com')])],
+  ["someone's own host", change([set('CNAME', 'cache.example.com')])],
   ['a host that only begins like a member’s', change([set('CNAME', `${endpointOf(east)}.evil.example`)])],
   ['two values', change([{ ...toEast, values: [endpointOf(east), endpointOf(west)] }])],
   ['no value', change([{ ...toEast, values: [] }])],
@@ -79,19 +79,19 @@ const leadsTo = (cname: string | undefined) =>
 const astray = leadsTo(endpointOf(west));
 
 test.each<[differs: boolean, what: string, rest: Partial<Observation>, facts?: Parameters<typeof observation>[0]]>([
-  [false, 'leads to the published endpoint, at its epoch', {}],
-  [false, 'leads there, written with a dot', leadsTo(`${endpointOf(east)}.`)],
-  [true, 'leads elsewhere', astray],
-  [true, 'leads nowhere', leadsTo(undefined)],
+  [false, 'points to the published endpoint, at its epoch', {}],
+  [false, 'points there, written with a dot', leadsTo(`${endpointOf(east)}.`)],
+  [true, 'points elsewhere', astray],
+  [true, 'points nowhere', leadsTo(undefined)],
   [true, 'has no epoch', { recordEpoch: answered(undefined) }],
   [true, 'has an older epoch', { recordEpoch: answered({ counter: 0, region: east }) }],
   [true, 'has the epoch of another Region', { recordEpoch: answered({ counter: 1, region: west }) }],
   [false, 'does not resolve here', resolved([{ name, outcome: 'unknown', txt: [] }])],
   [false, 'was not looked up', resolved(undefined)],
   [false, 'has an epoch that cannot be read', { ...astray, recordEpoch: failed('unknown') }],
-  [false, 'leads elsewhere, and another Region looks after it', astray, { here: west }],
-  [false, 'names the endpoint in capitals', leadsTo(endpointOf(east).toUpperCase())],
-  [false, 'leads elsewhere, and this Region is no primary', astray, { own: seen(west) }],
+  [false, 'points elsewhere, and another Region is responsible for it', astray, { here: west }],
+  [false, 'contains the endpoint in capitals', leadsTo(endpointOf(east).toUpperCase())],
+  [false, 'points elsewhere, and this Region is not the primary', astray, { own: seen(west) }],
 ])('the DNS record differs from what is published: %s, if it %s', (differs, _, rest, facts = {}) => {
   const right = { ...leadsTo(endpointOf(east)), recordEpoch: answered(published.epoch) };
   expect(dnsDiffers(observation({ here: east, ...facts, rest: { ...right, ...rest } }), published)).toBe(differs);

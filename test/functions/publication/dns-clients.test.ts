@@ -19,20 +19,20 @@ import { name, record, resolving, withTakeover } from '../../support/takeover.ts
 const [a, b] = [endpointOf(east), endpointOf(west)];
 const seen = (primary: string, ...answers: Parameters<typeof resolving>) =>
   dnsClientsOf(withTakeover, { endpoint: primary, resolved: resolving(...answers) });
-/** The states of the record and of the name. */
+/** Returns the states of the DNS record and the takeover name. */
 const statesOf = (dns: DnsClients | undefined): string | undefined =>
   dns && `${dns.record?.state} ${dns.takeover?.state}`;
 
 test.each<[string, DnsClients | undefined, string | undefined]>([
-  ['both lead to the primary', seen(a, a), undefined],
+  ['both point to the primary', seen(a, a), undefined],
   ['the record did not follow', seen(b, a), 'elsewhere elsewhere'],
   ['the flag stands in for it', seen(b, a, b), 'elsewhere right'],
-  ['the flag is raised in calm', seen(a, a, b), 'right flagged'],
+  ['the flag is raised without an outage', seen(a, a, b), 'right flagged'],
   ['the record is deleted', seen(a, 'absent'), 'unresolved unresolved'],
   ['the name is not deployed', seen(a, a, 'absent'), 'right unresolved'],
   ['the resolver fails', seen(a, 'unknown', 'unknown'), undefined],
   ['there is no record', dnsClientsOf({ dns: 'none' }, { endpoint: a, resolved: [] }), undefined],
-])('where DNS leads its clients if %s', (_, dns, states) => {
+])('where DNS points its clients if %s', (_, dns, states) => {
   expect(statesOf(dns)).toBe(states);
 });
 
@@ -64,7 +64,7 @@ test.each<[string, DnsClients | undefined, string]>([
     'elsewhere unresolved',
   ],
   ['moved back to where the record stayed', after(east, failure(), { dns: seen(b, a, b) }), 'right flagged'],
-])('where DNS leads its clients after a run that %s', (_, dns, states) => {
+])('where DNS points its clients after a run that %s', (_, dns, states) => {
   expect(statesOf(dns)).toBe(states);
 });
 
@@ -73,7 +73,7 @@ test.each<[string, DnsClients | undefined, Parameters<typeof dnsClientsFollowing
   ['raised the flag', seen(b, a), { isRecordChanged: false, flag: 'raised' }, 'elsewhere following'],
   ['deleted the flag', seen(a, a, b), { isRecordChanged: false, flag: 'removed' }, 'right following'],
   ['changed only the record', seen(a, b, b), { isRecordChanged: true, flag: undefined }, 'following flagged'],
-])('where DNS leads its clients after a pass that %s', (_, dns, done, states) => {
+])('where DNS points its clients after a pass that %s', (_, dns, done, states) => {
   expect(statesOf(dns && dnsClientsFollowing(dns, done))).toBe(states);
 });
 
@@ -120,7 +120,7 @@ test.each<[string, Partial<RunState>, string | undefined]>([
     { assessment: assessmentOf({ roles: { ...justPromotable.roles, expected: west } }) },
     undefined,
   ],
-])('where DNS leads its clients after an adoption if %s', (_, parts, states) => {
+])('where DNS points its clients after an adoption if %s', (_, parts, states) => {
   const { epoch } = recordOf(west, 2);
   const promotion = {
     outcome: 'already-primary',
@@ -136,12 +136,12 @@ test.each<[string, Partial<RunState>, string | undefined]>([
   expect(statesOf(dnsClientsAfter({ promotion, publication, ...parts }, sessions))).toBe(states);
 });
 
-test('a name that is right stays right when the record is written again', () => {
+test('a correct name stays correct when the DNS record is rewritten', () => {
   const dns: DnsClients = { endpoint: a, record: { name: record, host: a, state: 'right' } };
   expect(dnsClientsFollowing(dns, { isRecordChanged: true, flag: undefined })).toEqual(dns);
 });
 
-test('the line on stranded clients also names a Region that misleads, and a doubt', () => {
+test('the line about stranded clients also mentions a Region with a wrong parameter, and any uncertainty', () => {
   const dns: DnsClients = { endpoint: a, record: { name: record, host: b, state: 'elsewhere' } };
   const stranded = { state: 'served', detail: 'd', dns } as const;
   expect(clientsLine({ ...stranded, misled: [west] })).toContain(`the parameter in ${west}`);

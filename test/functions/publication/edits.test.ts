@@ -14,7 +14,7 @@ test.each([
   ['the endpoint parameter', { endpoint: 'd', plain: undefined }, sessions, true],
   ['a plain parameter', { endpoint: undefined, plain: 'd' }, sessions, false],
   ['a plain parameter that ECS services read', { endpoint: undefined, plain: 'd' }, withServices, true],
-])('an edit of %s is paged, and may wake people', (_, edits, cache, isWaking) => {
+])('an edit of %s is paged, and may open an incident', (_, edits, cache, isWaking) => {
   expect(editProblems(edits, { cache, standing: undefined }).map(wakes)).toEqual([isWaking]);
 });
 
@@ -30,7 +30,7 @@ test.each([
   ['the same edit, which is not repaired yet', 'one.example', 0],
   ['another host', 'two.example', 1],
   ['an edit after the repair', undefined, 1],
-])('before the end of an edit is paged, only news is paged again: %s', (_, detail, count) => {
+])('until the resolution of an edit is paged, only new information is paged again: %s', (_, detail, count) => {
   const before = { reason: 'ParameterEdited', detail, lastSeenAt: instant(now), pagedAt: instant(now) };
   const found = [{ reason: 'ParameterEdited', detail: 'one.example' } as const];
   expect(review([before], { found, now: new Date(now + 60_000) }).due).toHaveLength(count);
@@ -53,8 +53,8 @@ test.each<[string, Partial<Parameter> | undefined, unknown]>([
   ],
   ['an unknown member', json({ owner: 'x' }), '/failover/sessions/endpoint was set to an invalid value'],
   ['a SecureString, which has a page of its own', { isEncrypted: true }, undefined],
-  ['a deletion, which names no host', undefined, undefined],
-])('what is said of the endpoint parameter after %s', (_, stored, expected) => {
+  ['a deletion, which has no host', undefined, undefined],
+])('the message about the endpoint parameter after %s', (_, stored, expected) => {
   const own = parsePublished(answered(stored && { value: '', version: 1, ...stored }), 'sessions');
   expect(endpointEdit('sessions', own, () => true)).toEqual(expected);
 });
@@ -84,7 +84,7 @@ test.each<[string, string, Partial<Parameter> | undefined, unknown]>([
   ['a missing one', 'primary', undefined, undefined],
   ['a SecureString', 'primary', { changedAt: later, isEncrypted: true }, undefined],
   ['the id, which changes with the configuration', 'cluster-id', { changedAt: later }, undefined],
-])('what is said of a plain parameter that differs: %s', (_, member, stored, expected) => {
+])('the message about a plain parameter that differs: %s', (_, member, stored, expected) => {
   const copy = { name: `/failover/sessions/${member}`, found: stored && { value: foreign, version: 2, ...stored } };
   expect(plainEdit([copy], { datastore: 'sessions', publishedAt })).toEqual(expected);
 });

@@ -32,7 +32,7 @@ const touch = ({ wrote = true, leadsTo = endpointOf(east), first = record } = {}
     touchAnswer({ local: { reach: 'alive', shards: [shardLook({ wrote })] }, names: resolving(leadsTo, first) }),
   );
 
-/** The refuge published itself ten seconds ago, and the record has not followed. */
+/** The takeover Region published itself ten seconds ago, but the DNS record has not been updated. */
 const pass = (seen: Partial<Observation> = {}, more: Partial<FlagInput> = {}): FlagInput => ({
   observation: primaryLost({
     datastore: withTakeover,
@@ -55,7 +55,7 @@ test.each<[string, FlagInput, boolean]>([
   ['the change failed', pass({}, failing), true],
   ['the change failed right after the publication', pass({}, { ...failing, accepted: 'published' }), true],
   ['the change was accepted right after the publication', pass({}, { accepted: 'published' }), false],
-  ['an accepted change is young', pass({ incident: { datastore: 'sessions', intent: intent(119) } }), false],
+  ['an accepted change is recent', pass({ incident: { datastore: 'sessions', intent: intent(119) } }), false],
   ['an accepted change is two minutes old', pass({ incident: { datastore: 'sessions', intent: intent(120) } }), true],
   ['the journal has lost the publication', pass({ incident: { datastore: 'sessions' } }), true],
   ['the record has followed', pass(followed, failing), false],
@@ -64,9 +64,13 @@ test.each<[string, FlagInput, boolean]>([
   ['there is no epoch, and the change failed', pass({ recordEpoch: answered(undefined) }, failing), true],
   ['there is no epoch in this network', pass({ recordEpoch: answered(undefined) }), false],
   ['a shard does not accept writes', pass({ touch: touch({ wrote: false }) }, failing), false],
-  ['ElastiCache names another primary', pass({ groups: new Map([[west, answered(groupView(east))]]) }, failing), false],
+  [
+    'ElastiCache reports another primary',
+    pass({ groups: new Map([[west, answered(groupView(east))]]) }, failing),
+    false,
+  ],
   ['another Region is published', pass({}, { ...failing, accepted: recordOf(east, 3) }), false],
-  ['the pass holds', pass({}, { ...failing, accepted: undefined }), false],
+  ['the pass is held', pass({}, { ...failing, accepted: undefined }), false],
 ])('whether the flag is needed if %s', (_, input, isNeeded) => {
   expect(needsFlag(input)).toBe(isNeeded);
 });
@@ -82,7 +86,12 @@ test.each<[string, FlagInput, secondsAgo: number, boolean]>([
   ['the record followed six minutes ago', pass(followed), 360, true],
   ['only the epoch has followed', pass({ recordEpoch: answered(own.epoch) }), 360, false],
   ['the epoch does not resolve', pass({ recordEpoch: failed('unknown') }), 3600, false],
-  ['people promoted this Region, and it holds', pass({ ...overtaken, published: new Map() }, holding), 3600, false],
+  [
+    'an operator promoted this Region, and the pass is held',
+    pass({ ...overtaken, published: new Map() }, holding),
+    3600,
+    false,
+  ],
 ])('whether the flag is obsolete if %s', (_, input, secondsAgo, isObsolete) => {
   expect(isFlagObsolete(input, new Date(ago(secondsAgo)))).toBe(isObsolete);
 });
@@ -111,8 +120,8 @@ test.each<[string, DnsClients | undefined, FlagOutcome, said: string | undefined
     `delete-object ${bucket}`,
   ],
   ['the name is missing', leads({ state: 'unresolved', host: undefined }), untouched, `does not exist in ${west}`],
-  ['the name was changed by hand', leads({ host: 'other.example.org' }), untouched, 'it points to other.example.org'],
-])('what the primary pages if %s', (...[, dns, flag, said, command]) => {
+  ['the name was changed manually', leads({ host: 'other.example.org' }), untouched, 'it points to other.example.org'],
+])('the page that the primary sends if %s', (...[, dns, flag, said, command]) => {
   const found = flagDifference(pass(), { deployment: { account: '1' }, dns, flag });
   expect(found?.detail).toEqual(said && expect.stringContaining(said));
   expect(found?.commands?.[0]?.command).toEqual(command && aws(`s3api ${command}`));
@@ -122,7 +131,12 @@ test.each<[string, DnsClients | undefined, FlagOutcome, said: string | undefined
 });
 
 test.each<[string, Partial<Observation>, before: string, after: string]>([
-  ['in the refuge', {}, 'follows the DNS record', `only if the DNS record cannot be changed: ${name} points to`],
+  [
+    'in the takeover Region',
+    {},
+    'follows the DNS record',
+    `only if the DNS record cannot be changed: ${name} points to`,
+  ],
   [
     'while the flag is seen',
     { touch: touch({ first: takeover.endpoint }) },
@@ -130,7 +144,7 @@ test.each<[string, Partial<Observation>, before: string, after: string]>([
     'only if',
   ],
   [
-    'on the way home',
+    'during the failback',
     { here: east, touch: touch({ first: takeover.endpoint }) },
     'because of the takeover flag',
     `follows the DNS record once Reconcile in ${west}`,
@@ -141,13 +155,13 @@ test.each<[string, Partial<Observation>, before: string, after: string]>([
     'follows',
     'nothing: dns.takeover.endpoint',
   ],
-])('a dry run says what becomes of the flag %s', (_, seen, before, after) => {
+])('a dry run shows what happens to the takeover flag %s', (_, seen, before, after) => {
   expect(plannedFlag(pass(seen).observation)).toMatchObject([
     { before: expect.stringContaining(before), after: expect.stringContaining(after) },
   ]);
 });
 
-test('a dry run outside the refuge lists no call for a flag that is not raised', () => {
+test('a dry run outside the takeover Region does not list a call for a flag that is not raised', () => {
   expect(plannedFlag(pass({ here: east }).observation)).toEqual([]);
 });
 

@@ -35,11 +35,15 @@ test.each<[what: string, ClientAlarm, why: RegExp]>([
   ['has an anomaly band', read(band), /is not an alarm that/],
   ['has no metric, as with PromQL', read(metricView(named, [])), /is not an alarm that/],
   ['is a log alarm', read(logView(named)), /is a log alarm, whose data cannot be verified/],
-  ['names only a log alarm', read(composite, answered([logView(named)])), /does not include an alarm that/],
+  ['includes only a log alarm', read(composite, answered([logView(named)])), /does not include an alarm that/],
   ['has no data', read(empty), /is not receiving data/],
-  ['names one usable alarm', read(composite, answered([band, empty, metric()])), /^$/],
-  ['names only a composite and a band', read(composite, answered([composite, band])), /does not include an alarm that/],
-  ['names alarms that got no answer', read(composite, failed('dark')), /^$/],
+  ['includes one usable alarm', read(composite, answered([band, empty, metric()])), /^$/],
+  [
+    'includes only a composite and a band',
+    read(composite, answered([composite, band])),
+    /does not include an alarm that/,
+  ],
+  ['includes alarms that could not be read', read(composite, failed('dark')), /^$/],
 ])('whether a client alarm can confirm an outage, if it %s', (_, alarm, why) => {
   expect(whyUnusable(alarm, { name: 'a', mayLackData: false }) ?? '').toMatch(why);
 });

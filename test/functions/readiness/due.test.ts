@@ -5,7 +5,7 @@ import type { Observation } from '../../../functions/state/observation.ts';
 import { answered, primaryLost, recordOf } from '../../support/readings.ts';
 import { ago, east, groupView, instant, west } from '../../support/sessions.ts';
 
-/** Another Region became the primary so many seconds ago. */
+/** Another Region became the primary this many seconds ago. */
 const moved = (seconds: number): Partial<Observation> => {
   const { counter } = epochOfMove(undefined, { region: east, unread: [], at: ago(seconds) });
   return {

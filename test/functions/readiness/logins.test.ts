@@ -16,12 +16,12 @@ const withIam = { ...sessions, access: { ...sessions.access, auth: { iam: { user
 const promoted = { published: new Map([[west, answered(recordOf(west, 2))]]) };
 
 test.each<[what: string, Partial<Observation>, begins: boolean, lasts: boolean]>([
-  ['the primary refuses the password', answers('WRONGPASS'), true, true],
-  ['only the primary wants one', answers('NOAUTH'), true, true],
-  ['both caches refuse it', answers('WRONGPASS', 'WRONGPASS'), false, true],
-  ['the primary refuses an IAM token', { ...answers('WRONGPASS'), datastore: withIam }, false, true],
+  ['the primary rejects the password', answers('WRONGPASS'), true, true],
+  ['only the primary requires a password', answers('NOAUTH'), true, true],
+  ['both caches reject it', answers('WRONGPASS', 'WRONGPASS'), false, true],
+  ['the primary rejects an IAM token', { ...answers('WRONGPASS'), datastore: withIam }, false, true],
   ['nothing can be read', { touch: failed('dark') }, false, true],
-  ['the test write passes', answers(undefined), false, false],
+  ['the test write succeeds', answers(undefined), false, false],
   ['this Region has replaced a lost one', promoted, false, true],
   ['a new standby can compare', { ...promoted, groups: new Map([[west, answered(groupView(west))]]) }, false, false],
 ])('LoginsDiffer, if %s', (_, parts, begins, lasts) => {

@@ -40,7 +40,7 @@ test.each<
   [undefined, { ...demands(2), 'min-replicas-max-lag': '0' }, [2], 2],
   [undefined, demands(2), [undefined], 2],
 ])(
-  'min-replicas-to-write is to be lowered to %s with %j, nodes %j and %d members',
+  'min-replicas-to-write should be lowered to %s with %j, nodes %j and %d members',
   (lowerTo, values, nodes, members) => {
     const shards = nodes.map((count) => ({ id: '1', status: 'available', ...(count && { nodes: count }) }));
     const found = tooFewReplicas(

@@ -8,7 +8,7 @@ import type { Observation } from '../../../functions/state/observation.ts';
 import { answered, failed, primaryLost, probeMemory, shardLook, touchAnswer } from '../../support/readings.ts';
 import { ago, now } from '../../support/sessions.ts';
 
-/** A shard whose heartbeat has just arrived, and is so many seconds old. */
+/** Builds a shard whose heartbeat has just arrived and is this many seconds old. */
 const aged = (seconds: number, shard = '0') => shardLook({ shard, heartbeat: { writtenAt: ago(seconds), count: 8 } });
 const loading = shardLook({ heartbeat: undefined, refusal: 'LOADING' });
 const cache = (shards: ShardReading[], memory: Partial<ShardMemory> = {}): Observation =>
@@ -30,20 +30,25 @@ const withoutHeartbeats = cache([stale], { heartbeatMovedAt: ago(595), offsetMov
 
 test.each<[rule: string, Observation, ofPrimary: ShardReading[], found: RegExp]>([
   ['a lag of lossLimit is allowed', cache([aged(30)]), [aged(0)], /^$/],
-  ['a longer one is found', cache([aged(31)]), [aged(0)], /^ReplicationBehind: .* 31 s behind us-east-1, but/],
-  ['also on one shard', cache([aged(1), aged(600, 'b')]), [aged(0), aged(0, 'b')], /10 min behind .* on shard b,/],
-  ['also if the primary cannot be read', cache([aged(600)]), [], /^ReplicationBehind/],
-  ['a heartbeat that looks as old on the primary is no lag', cache([aged(600)]), [aged(590)], /^$/],
-  ['a heartbeat that has stopped while data arrives is no lag', withoutHeartbeats, [], /^$/],
-  ['unless the primary has written newer ones', withoutHeartbeats, [aged(0)], /10 min behind/],
-  ['a heartbeat that was never seen to move is no lag', cache([stale], { heartbeatMovedAt: undefined }), [], /^$/],
-  ['a short stop is no lag', silentFor(100), [aged(0)], /^$/],
+  ['a longer lag is reported', cache([aged(31)]), [aged(0)], /^ReplicationBehind: .* 31 s behind us-east-1, but/],
+  [
+    'a lag on one shard is reported',
+    cache([aged(1), aged(600, 'b')]),
+    [aged(0), aged(0, 'b')],
+    /10 min behind .* on shard b,/,
+  ],
+  ['a lag is reported even if the primary cannot be read', cache([aged(600)]), [], /^ReplicationBehind/],
+  ['a heartbeat that is just as old on the primary is not a lag', cache([aged(600)]), [aged(590)], /^$/],
+  ['a heartbeat that has stopped while data arrives is not a lag', withoutHeartbeats, [], /^$/],
+  ['a stopped heartbeat is a lag if the primary has written newer ones', withoutHeartbeats, [aged(0)], /10 min behind/],
+  ['a heartbeat that was never seen to move is not a lag', cache([stale], { heartbeatMovedAt: undefined }), [], /^$/],
+  ['a short stop is not a lag', silentFor(100), [aged(0)], /^$/],
   ['a long stop is found', silentFor(130), [], /^ReplicationStopped: .* since/],
   ['a short load is allowed', cache([loading]), [], /^$/],
   ['a long load is found', cache([loading], { heartbeatMovedAt: ago(120) }), [], /^ReplicationStopped: .* loading/],
-  ['also if the cluster lists no shard', unlisted, [], /loading/],
-  ['so is the first load', cache([loading], { heartbeatMovedAt: undefined }), [], /loading/],
-  ['a stop needs no published primary', { ...silentFor(130), published: new Map() }, [], /from the primary/],
+  ['a long load is found even if the cluster lists no shard', unlisted, [], /loading/],
+  ['a long first load is found', cache([loading], { heartbeatMovedAt: undefined }), [], /loading/],
+  ['a stop is found without a published primary', { ...silentFor(130), published: new Map() }, [], /from the primary/],
 ])('%s', (_, observation, ofPrimary, found) => {
   const findings = replicationFindings(observation, { known: [], ofPrimary });
   expect(findings.map(({ reason, detail }) => `${reason}: ${detail}`).join()).toMatch(found);
@@ -64,12 +69,12 @@ test.each<[what: string, Observation, findings: object[]]>([
   expect(replicationFindings(observation, { known: [stopped], ofPrimary: [] })).toEqual(findings);
 });
 
-test('loading prolongs a stop for the alarm, but begins none', () => {
+test('loading prolongs a replication stop for the alarm, but does not start one', () => {
   const memories = [{ readAt: now }, { readAt: ago(60) }, { heartbeatMovedAt: undefined }];
   expect(memories.map((memory) => isLoadingAfterStop(cache([loading], memory)))).toEqual([true, false, false]);
   expect(isLoadingAfterStop(cache([aged(1)], { readAt: now }))).toBe(false);
 });
 
-test('a secondary that loads does not raise probe-ran as well', () => {
+test('a secondary that is loading does not also trigger probe-ran', () => {
   for (const { touch } of [cache([loading]), unlisted]) expect(blindness('SECONDARY', touch)).toBeUndefined();
 });

@@ -6,14 +6,14 @@ import { ago, config, configWith, instant, now, west } from '../../support/sessi
 const received = (...given: Parameters<typeof aboutThisRegion>) =>
   About.parse(JSON.parse(JSON.stringify(aboutThisRegion(...given))));
 
-test('a Region without trouble describes only its deployment', () => {
+test('a healthy Region describes only its deployment', () => {
   expect(received({ config, region: west }, { memory: undefined, now })).toEqual({
     deployment: 'unknown',
     datesMoves: true,
   });
 });
 
-test('the answer reaches the other Region under the names that the releases read', () => {
+test('the response reaches the other Region with the member names that existing releases read', () => {
   const settings = { config: configWith({ announcePrimary: true }), region: west, deployment: 'one/two' };
   const memory = {
     datastore: 'sessions',

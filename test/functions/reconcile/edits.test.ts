@@ -21,9 +21,13 @@ const reminder = expect.objectContaining({ kind: 'settled' });
 /** This Region is us-west-2, whose cluster has left its Global Datastore. */
 test.each<[string, object, Facts]>([
   ['its own host is edited', repair, { mine: edited }],
-  ['that, and it is no longer called separated', repair, { mine: recordOf(west, 2, { primary: foreign }) }],
   [
-    'that, and a shard does not accept writes',
+    'its host is edited, and it is no longer marked as separated',
+    repair,
+    { mine: recordOf(west, 2, { primary: foreign }) },
+  ],
+  [
+    'its host is edited, and a shard does not accept writes',
     held('TakesNoWrites'),
     { mine: edited, rest: { touch: writing(false) } },
   ],
@@ -59,12 +63,16 @@ test.each<[string, object, Facts]>([
   ['that, while the standby is lost', adopt(instant(now)), { mine: higher, other: failed('dark'), theirs: 'dark' }],
   ['that, after an adoption', adopt(undefined), { mine: higher, theirs: recordOf(east, 1), rest: adopted }],
   [
-    'it names a Region without a member',
+    'it points to a Region without a member',
     adopt(promotedAt),
     { mine: { ...higher, primaryRegion: region, epoch: { counter: 9, region } } },
   ],
   ['the standby has a higher epoch', adopt(promotedAt), { theirs: higher }],
-  ['that, and the standby reports itself as the primary', held('RolesUnclear'), { theirs: higher, other: seen(east) }],
+  [
+    'the standby has a higher epoch and reports itself as the primary',
+    held('RolesUnclear'),
+    { theirs: higher, other: seen(east) },
+  ],
   ['the standby can repair its own copy', reminder, { theirs: { ...real, primary: foreign } }],
 ])('an edit, as the primary sees it: %s', (_, expected, given) => {
   const facts = {
@@ -85,7 +93,7 @@ test.each([
   expect(step({ rest: judged({ mine: recordOf(east, counter, { primary: foreign }) }) })).toEqual(expected);
 });
 
-test('a refuted value holds no failover, is outranked by it, and its clients count as misled', () => {
+test('a refuted value does not block a failover and is outranked by it, and its clients count as misled', () => {
   const observation = judged({
     mine: recordOf(west, 9, { primary: foreign, separated: true }),
     rest: noted(intent(1)),
@@ -110,7 +118,7 @@ test.each<[string, number, Facts, Parameters<typeof judged>[1]?]>([
   expect(editedParameters(passOver(judged(facts, described)))).toHaveLength(count);
 });
 
-test('no page learns a foreign host as the one to which DNS should point', () => {
+test('no page presents an unknown host as the DNS target', () => {
   const names = [{ name: 'sessions.example.internal', outcome: 'found' as const, cname: 'old.host', txt: [] }];
   const facts = { mine: recordOf(east, 2, { primary: foreign }), rest: { touch: answered(touchAnswer({ names })) } };
   expect(dnsClientsIn(judged(facts))?.endpoint).toBe(endpointOf(east));
@@ -119,7 +127,7 @@ test('no page learns a foreign host as the one to which DNS should point', () =>
 test.each([
   [1, 'read only the parameter in us-east-1'],
   [2, 'read the parameter in us-east-1'],
-])('with an edit under epoch %i, a page excepts the clients that %s', (counter, words) => {
+])('with an edit under epoch %i, a page makes an exception for the clients that %s', (counter, words) => {
   const theirs = recordOf(west, counter, { primary: foreign });
   const { situation } = assessObservation(
     judged({ own: seen(west), other: seen(west), mine: real, theirs }),

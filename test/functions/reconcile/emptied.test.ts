@@ -10,10 +10,10 @@ import { memory } from '../../support/standing.ts';
 import { away, catalog, home } from '../backups/a-backup.ts';
 
 test.each([
-  ['nothing was noted', undefined, { at: ago(10), shards: ['0', '1'] }],
-  ['the first loss was noted', ago(600), { at: ago(10), shards: ['1'] }],
+  ['nothing was recorded', undefined, { at: ago(10), shards: ['0', '1'] }],
+  ['the first loss was recorded', ago(600), { at: ago(10), shards: ['1'] }],
   ['Reconcile saw the last loss before Probe', ago(130), undefined],
-])('a loss of keys is news once: %s', (_, emptiedNotedAt, emptied) => {
+])('a loss of keys is reported once: %s', (_, emptiedNotedAt, emptied) => {
   const shards = [ago(600), ago(10), ago(86_400), undefined].map((emptiedAt, at) => ({ shard: `${at}`, emptiedAt }));
   const look = primaryLost({ probe: probeMemory({ shards }) });
   expect(newlyEmptied({ observation: look, memory: { ...memory(1), emptiedNotedAt } })).toEqual(
@@ -21,7 +21,7 @@ test.each([
   );
 });
 
-test('a flush is news once, and does not cover a restart right after it', () => {
+test('a flush is reported once, and does not hide a restart immediately after it', () => {
   const newsOf = (shard: object, emptiedNotedAt?: number) =>
     newlyEmptied({
       observation: primaryLost({ probe: probeMemory({ shards: [{ shard: '0', flushedAt: ago(30), ...shard }] }) }),
@@ -33,7 +33,7 @@ test('a flush is news once, and does not cover a restart right after it', () => 
   expect(newsOf({ emptiedAt: ago(10) }, flush?.notedAt)).toMatchObject({ isFlush: false, at: ago(10) });
 });
 
-test('a secondary notes the loss of its primary, but an old primary not its own', () => {
+test("a secondary records its primary's loss, but an old primary does not record its own", () => {
   const at = ago(10);
   const observation = primaryLost({ probe: probeMemory({ shards: [{ shard: '0', emptiedAt: at, flushedAt: at }] }) });
   const secondary = { ...memory(1), ...rememberRole(undefined, observation) };
@@ -61,8 +61,8 @@ test('a flush concerns the backups of its datastore, unless it is on purpose', (
 test.each([
   ['sessions', /copy them from an earlier backup.*gdf backups copy(?!.*gdf restore)/s],
   ['copy', /roll back.*gdf backups copy.*how to roll back, .* in us-west-2/s],
-])('DATA LOST of %s shows its way back, and how to accept the loss', (datastore, way) => {
-  const availability = { state: 'served', detail: 'it takes writes' } as const;
+])('the DATA LOST page for %s shows how to roll back and how to accept the loss', (datastore, way) => {
+  const availability = { state: 'served', detail: 'a test write succeeded' } as const;
   const facts = { datastore, region: away, availability, at: 0, shards: ['0'], of: 1, isFlush: true };
   const { body } = messageOf(emptiedPage({ ...facts, backups: atStake(away)[0] }));
   expect(body).toMatch(way);

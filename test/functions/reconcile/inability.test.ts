@@ -12,7 +12,7 @@ import { ago, east, groupView, now, sessions, west } from '../../support/session
 
 const third = 'eu-central-1';
 
-/** `Reconcile` first saw it and last saw it that many seconds ago. */
+/** `Reconcile` first and last observed the inability this many seconds ago. */
 const noted = (region: string, [first, last]: readonly [number, number]) => ({
   ...{ datastore: 'sessions', sawItselfSecondary: true, attempts: 0 },
   inabilities: [{ region, detail: 'it was unfit', seenAt: ago(last), countsFrom: ago(first - 45) }],
@@ -28,7 +28,7 @@ const dead = cacheOf({ reach: 'unreachable' });
 test.each<[what: string, parts: Partial<Observation>, seenSecondsAgo: number, reported: string | undefined]>([
   ['its cache is dead', dead, 60, 'its cache is not responding'],
   [
-    'its login is refused',
+    'its credentials are rejected',
     cacheOf({ reach: 'alive', refusal: 'WRONGPASS' }),
     60,
     'its cache rejects the credentials from TouchCache: WRONGPASS',
@@ -38,7 +38,7 @@ test.each<[what: string, parts: Partial<Observation>, seenSecondsAgo: number, re
   ['its cache is dead, as it was once long ago', dead, 600, undefined],
   ['it has recovered', {}, 60, undefined],
   ['it has taken over', { ...dead, groups: new Map([[west, answered(groupView(west))]]) }, 60, undefined],
-])('what a Region reports of itself if %s', (_, parts, seconds, reported) => {
+])("a Region's report on itself if %s", (_, parts, seconds, reported) => {
   const memory = noted(west, [seconds, seconds]);
   const { evidence } = assessObservation(primaryLost(parts), memory);
   expect(told(ownInability(evidence, { memory, policy: sessions.policy }), west)).toBe(reported);
@@ -75,7 +75,7 @@ test.each<[what: string, facts: Partial<Evidence>, obstacle: string, reported: s
     'NotRedundant',
     'no check',
   ],
-])('what a standby whose cache works reports if %s', (_, facts, reason, reported) => {
+])('the report of a standby with a working cache if %s', (_, facts, reason, reported) => {
   const memory = { ...noted(west, [60, 60]), obstacles: [{ reason, detail: 'no data' }] };
   expect(told(ownInability({ ...justPromotable, ...facts }, { memory, policy: sessions.policy }), west)).toBe(reported);
 });
@@ -83,13 +83,13 @@ test.each<[what: string, facts: Partial<Evidence>, obstacle: string, reported: s
 type Answer = Parameters<typeof preferredInability>[0];
 
 test.each<[what: string, answer: Answer, before: [number, number] | undefined, known: RegExp | undefined]>([
-  ['says that it is unfit', answered('it is empty'), undefined, /it is empty/],
-  ['has recovered, or is of an earlier release', answered(undefined), [120, 60], undefined],
-  ['fails to answer once', failed('unknown'), undefined, undefined],
-  ['fails to answer again', failed('unknown'), [60, 60], /Reconcile function is not responding/],
-  ['was unfit a minute ago, and cannot be asked', undefined, [120, 60], /it was unfit/],
-  ['was unfit three minutes ago, and cannot be asked', undefined, [300, 180], undefined],
-])('what is known of a preferred Region that %s', (_, answer, before, known) => {
+  ['reports that it is ineligible', answered('it is empty'), undefined, /it is empty/],
+  ['has recovered, or runs an earlier release', answered(undefined), [120, 60], undefined],
+  ['fails to respond once', failed('unknown'), undefined, undefined],
+  ['fails to respond again', failed('unknown'), [60, 60], /Reconcile function is not responding/],
+  ['was ineligible a minute ago, and cannot be asked', undefined, [120, 60], /it was unfit/],
+  ['was ineligible three minutes ago, and cannot be asked', undefined, [300, 180], undefined],
+])('the known state of a preferred Region that %s', (_, answer, before, known) => {
   const found = preferredInability(answer, { memory: before && noted(west, before), region: west, now });
   expect(told(found, west)).toEqual(known && expect.stringMatching(known));
 });
@@ -97,11 +97,11 @@ test.each<[what: string, answer: Answer, before: [number, number] | undefined, k
 const dark = { groups: new Map([[third, failed('dark')]]) };
 
 test.each<[what: string, parts: Partial<Observation>, why: RegExp | undefined]>([
-  ['is known to be unfit', { memory: noted(third, [120, 60]) }, /it was unfit/],
-  ['is dark, and no witness is configured', { ...dark, hasWitness: false }, /No witness is configured/],
-  ['is dark, and the witness does not confirm that', { ...dark, hasWitness: true }, undefined],
-  ['was unfit long ago', { memory: noted(third, [600, 300]) }, undefined],
-  ['answers, while this Region was unfit', { memory: noted(west, [120, 60]), hasWitness: false }, undefined],
+  ['is known to be ineligible', { memory: noted(third, [120, 60]) }, /it was unfit/],
+  ['is unreachable, and no witness is configured', { ...dark, hasWitness: false }, /No witness is configured/],
+  ['is unreachable, and the witness does not confirm that', { ...dark, hasWitness: true }, undefined],
+  ['was ineligible long ago', { memory: noted(third, [600, 300]) }, undefined],
+  ['responds, while this Region was ineligible', { memory: noted(west, [120, 60]), hasWitness: false }, undefined],
 ])('whether a run waits for a preferred Region that %s', (_, parts, why) => {
   expect(whyUnable(primaryLost(parts), third)).toEqual(why && expect.stringMatching(why));
 });
@@ -109,8 +109,8 @@ test.each<[what: string, parts: Partial<Observation>, why: RegExp | undefined]>(
 test.each<[what: string, facts: { preferred: string; preferredUnable?: string }, minutes: number]>([
   ['is this one', { preferred: west }, 2],
   ['may page first', { preferred: third }, 4],
-  ['is unfit', { preferred: third, preferredUnable: 'it is empty' }, 2],
-  ['is dark', { preferred: east }, 2],
+  ['is ineligible', { preferred: third, preferredUnable: 'it is empty' }, 2],
+  ['is unreachable', { preferred: east }, 2],
 ])('when Reconcile pages an outage, if the preferred Region %s', (_, facts, minutes) => {
   const observation = primaryLost();
   const evidence = { ...assessObservation(observation, undefined).evidence, ...facts };

@@ -32,12 +32,12 @@ const isWaking = (reason: Parameters<typeof aProblem>[0], { facts = {}, theirs =
 test.each([
   [false, 'the cache has not responded since it was replaced', {}],
   [true, 'it is still down when the page is repeated', { isPaged: true }],
-  [true, 'it has answered since', { facts: lastRead(240) }],
+  [true, 'it has responded since', { facts: lastRead(240) }],
   [true, 'it was a standby all along', { facts: lastRead(600, false) }],
-  [true, 'it answers, and rejects the credentials', { facts: cacheThat('alive') }],
+  [true, 'it responds, and rejects the credentials', { facts: cacheThat('alive') }],
   [true, 'no failover is known', { facts: { published: new Map() } }],
   [true, 'no check is recorded', { facts: { probe: undefined } }],
-])('StandbyDown wakes people: %s, if %s', (expected, _, given) => {
+])('StandbyDown opens an incident: %s, if %s', (expected, _, given) => {
   expect(isWaking('StandbyDown', given)).toBe(expected);
 });
 
@@ -45,9 +45,9 @@ test.each([
   [false, 'the other Region has paged its pause', { theirs: [['AutomationOff']] }],
   [true, 'the pause lasts until the page is repeated', { theirs: [['AutomationOff']], isPaged: true }],
   [true, 'nobody gets the pages of that Region', { theirs: [['AutomationOff', 'NobodyIsPaged']] }],
-  [true, 'a third Region names no cause', { theirs: [['AutomationOff'], []] }],
+  [true, 'a third Region reports no cause', { theirs: [['AutomationOff'], []] }],
   [true, 'the paused Region itself finds it', {}],
-])('NotFollowing wakes people: %s, if %s', (expected, _, given) => {
+])('NotFollowing opens an incident: %s, if %s', (expected, _, given) => {
   expect(isWaking('NotFollowing', given)).toBe(expected);
 });
 

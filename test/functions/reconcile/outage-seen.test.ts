@@ -24,30 +24,34 @@ const recent = recordOf(east, 1, { promotedAt: instant(ago(60)) });
 
 test.each<[seen: 'seen' | 'not' | 'unknown', why: string, Partial<Observation>, downFor?: number]>([
   ['seen', 'nothing arrives, and the primary is not reached', {}],
-  ['seen', 'it is the first bad look', { probe: probeMemory({ badSince: now }) }],
+  ['seen', 'it is the first failed check', { probe: probeMemory({ badSince: now }) }],
   ['unknown', 'this Region does not follow the new primary yet', { published: moved }],
   ['unknown', 'TouchCache fails', blind],
   ['seen', 'TouchCache fails for the persistence', blind, 20],
   ['unknown', 'TouchCache fails for less than the persistence', blind, 19.999],
-  ['unknown', 'the own role is not known', { groups: new Map([[west, failed('dark')]]) }, 20],
-  ['unknown', 'this Region is no member', { groups: new Map([[west, answered({ ...groupView(west), members: [] })]]) }],
-  ['seen', 'the primary refuses writes', touched({ remote: { reach: 'alive', wrote: false, refusal: 'LOADING' } })],
+  ['unknown', 'the local role is not known', { groups: new Map([[west, failed('dark')]]) }, 20],
+  [
+    'unknown',
+    'this Region is not a member',
+    { groups: new Map([[west, answered({ ...groupView(west), members: [] })]]) },
+  ],
+  ['seen', 'the primary rejects writes', touched({ remote: { reach: 'alive', wrote: false, refusal: 'LOADING' } })],
   ['not', 'data arrives', touched(moving)],
-  ['not', 'the primary takes a write', touched({ remote: { reach: 'alive', wrote: true } })],
+  ['not', 'the primary accepts a write', touched({ remote: { reach: 'alive', wrote: true } })],
   ['not', 'this Region is the primary', { groups: new Map([[west, answered(groupView(west))]]) }],
   ['not', 'a Region is published as separated', { published: new Map([[west, answered(separated)]]) }],
-])('an outage is judged as "%s": %s', (seen, _, parts, downFor = 0) => {
+])('an outage is evaluated as "%s": %s', (seen, _, parts, downFor = 0) => {
   const downSince = instant(ago(downFor));
   const look = { policy: sessions.policy, downSince, now: new Date(now) };
   expect(outageIn(assessObservation(primaryLost(parts), undefined), look).seen).toBe(seen);
 });
 
 test.each<[isReady: boolean, why: string, Partial<Observation>]>([
-  [true, 'nothing speaks against a run', {}],
+  [true, 'nothing blocks a run', {}],
   [true, 'a run waits for the persistence itself', { probe: probeMemory({ badSince: ago(5) }) }],
   [false, 'this Region was promoted a minute ago', { published: new Map([[west, answered(recent)]]) }],
   [false, 'data arrives', touched(moving)],
-])('a run may start at once: %s, because %s', (isReady, _, parts) => {
+])('a run may start immediately: %s, because %s', (isReady, _, parts) => {
   const look = { policy: sessions.policy, downSince: undefined, now: new Date(now) };
   expect(outageIn(assessObservation(primaryLost(parts), undefined), look).isReady).toBe(isReady);
 });
@@ -67,12 +71,12 @@ test.each<[holds: boolean, why: string, data?: Parts, reach?: Parts]>([
   [false, 'data arrives', { state: 'OK', ...point(1) }],
   [false, 'an alarm was forced, over data that arrives', point(1)],
   [false, 'an alarm was forced, without data', { recent: [] }],
-  [false, 'INSUFFICIENT_DATA is no ALARM', { state: 'INSUFFICIENT_DATA' }],
+  [false, 'INSUFFICIENT_DATA does not count as ALARM', { state: 'INSUFFICIENT_DATA' }],
   [false, 'the primary is reachable', {}, { state: 'OK', ...point(0) }],
   [false, 'an alarm was forced, over a reachable primary', {}, point(1)],
   [false, 'there is no alarm on data', 'missing'],
   [false, 'there is no alarm on reach', {}, 'missing'],
-])('the composite alarm holds: %s, because %s', (holds, _, data = {}, reach = {}) => {
+])('the composite alarm is confirmed: %s, because %s', (holds, _, data = {}, reach = {}) => {
   const alarms = [
     metricAlarm('failover-carts-data-arriving'),
     metricAlarm('failover-carts-primary-reachable'),

@@ -70,18 +70,18 @@ const unpublished = 'held:PrimaryUnpublished';
 
 test.each<[topic: string | undefined, what: string, Applied, outage?: Outage]>([
   ['held', 'nobody was paged', lost(), { ...down(), downSince: undefined }],
-  [undefined, 'a run failed lately', lost(), down(paged('failed:X', 500))],
+  [undefined, 'a run failed recently', lost(), down(paged('failed:X', 500))],
   ['held', 'a run failed an hour ago', lost(), down(paged('failed:X', 3600))],
-  ['question', 'a question is open', lost(asking)],
+  ['question', 'an approval request is open', lost(asking)],
   ['held', 'the run that asked was stopped', lost(asking, { owner: 'dead' })],
-  [undefined, 'an open question was paged', lost(asking), down(paged('question', 500))],
+  [undefined, 'an open approval request was paged', lost(asking), down(paged('question', 500))],
   [
     'held',
-    'the question belongs to an outage that is over',
+    'the approval request belongs to an outage that has ended',
     lost(journal({ ...asking.incident, outage: over(paged('over', 400)) })),
   ],
-  [undefined, 'people heard in this outage that the cluster is no member', notAMember(500)],
-  ['held', 'people heard before this outage that the cluster is no member', notAMember(700)],
+  [undefined, 'NotAMember was paged during this outage', notAMember(500)],
+  ['held', 'NotAMember was paged before this outage', notAMember(700)],
   [undefined, 'the primary pages its own difference', lost(groups(seen(west)), { problems: [aProblem('X')] })],
   [unpublished, 'another Region is the primary but is not published', lost(elsewhere)],
   [undefined, 'the unpublished primary was paged', lost(elsewhere), down(paged(unpublished, 500))],
@@ -111,18 +111,18 @@ test.each<[page: Partial<DuePage> | undefined, what: string, Applied, Outage]>([
   [{ wakesAgain: true }, 'it has been worse for the persistence', off(), worse(120)],
   [undefined, 'it has only just become worse', off(), worse(5)],
   [undefined, 'it is worse, and a run is about to act', lost(), worse(120)],
-  [{ wakesAgain: true, topic: 'question' }, 'it is worse while a question is open', lost(asking), worse(400)],
+  [{ wakesAgain: true, topic: 'question' }, 'it is worse while an approval request is open', lost(asking), worse(400)],
   [{ topic: 'held:AutomationOff' }, 'a run would hold', off(), { ...down(), downSince: at(120) }],
-  [undefined, 'a question has just expired', expired(true), down(paged('question', 500))],
+  [undefined, 'an approval request has just expired', expired(true), down(paged('question', 500))],
   [{ topic: 'held:' }, 'its run has ended too', expired(false), down(paged('question', 500))],
-  [undefined, 'change in progress, and has time', moving, { ...down(), downSince: at(130) }],
+  [undefined, 'a change is in progress and is not overdue', moving, { ...down(), downSince: at(130) }],
   [{ wakesAgain: true }, 'it is worse during a change', moving, worse(120)],
   [undefined, 'a run has just been started', off({ retrigger: { attempts: 1, lastAttemptAt: at(0) } }), down()],
 ])('a pass pages %j if %s', (page, _, applied, outage) => {
   expect(duePage(applied, { outage, now })).toEqual(page && expect.objectContaining(page));
 });
 
-/** us-west-2 is the primary, and takes writes. */
+/** us-west-2 is the primary, and accepts writes. */
 const served = (facts: Facts = {}, parts: Partial<Applied> = {}) => {
   const mine = recordOf(west, 2);
   return passOver(observation({ own: seen(west), other: seen(west), mine, theirs: mine, ...facts }), parts);
@@ -131,19 +131,19 @@ const returned = (isDone: boolean) =>
   served({ rest: { demotions: new Map([[east, answered({ writable: [], isDone })]]) } });
 
 test.each<[run: string | undefined, what: string, parts: Partial<Incident>, isServed?: false]>([
-  ['run-1', 'clients have been served for a minute', { outage: over() }],
-  [undefined, 'they have been served for 29 s', { outage: { ...over(), servedSince: at(29) } }],
+  ['run-1', 'clients have been able to write for a minute', { outage: over() }],
+  [undefined, 'clients have been able to write for 29 s', { outage: { ...over(), servedSince: at(29) } }],
   [undefined, 'they fail again', { outage: over() }, false],
   [undefined, 'no outage is known', {}],
   [undefined, 'it was asked after the outage', { outage: { ...over(), servedSince: at(540) } }],
   [undefined, 'another run has the claim', { outage: over(), claim: claimBy('run-2', { yielding: true }) }],
   [undefined, 'that is noted', { outage: over(), claim: claimBy('run-1', { yielding: true, mootAt: at(9) }) }],
-])('a pass finds the question of %s moot if %s', (...[run, , parts, isServed = true]) => {
+])('a pass treats the approval request of %s as obsolete if %s', (...[run, , parts, isServed = true]) => {
   const rest = journal({ ...asking.incident, ...parts });
   expect(mootQuestionOf(isServed ? served({ rest }) : lost(rest), now)).toBe(run);
 });
 
-test('a question is moot by the note on its claim, not by a page, and a later question of the run is not', () => {
+test('an approval request becomes obsolete through the record on its claim, not through a page, and a later request from the run does not', () => {
   const noted = (seconds: number) => ({ claim: claimBy('run-1', { yielding: true, mootAt: at(seconds) }) });
   const parts = [noted(400), noted(600), { outage: over(paged('over', 400)) }];
   expect(parts.map((part) => isQuestionMoot({ ...asking.incident, ...part }))).toEqual([true, false, false]);
@@ -158,13 +158,13 @@ const emptyHold = { action: hold('CameBackEmpty', 'd') };
 test.each<[noted: string[], what: string, Applied]>([
   [[], 'there is no intent', lost()],
   [['aheadAt'], 'the cache is ahead of the API', served({ rest: { ...ofCall(), ...isAhead } })],
-  [[], 'that is noted', served({ rest: { ...wasAhead, ...isAhead } })],
+  [[], 'that is recorded', served({ rest: { ...wasAhead, ...isAhead } })],
   [['rolesShownAt'], 'the API has caught up', served({ rest: wasAhead })],
   [['foundEmptyAt'], 'the new primary is empty', served({ rest: ofCall() }, emptyHold)],
   [[], 'it was empty before', served({ rest: ofCall({ foundEmptyAt: at(60) }) }, emptyHold)],
-  [['refusedAt'], 'the call of a run that is over had no effect', lost(ofCall(), { intentOwner: 'dead' })],
+  [['refusedAt'], 'the call of a run that has ended had no effect', lost(ofCall(), { intentOwner: 'dead' })],
   [[], 'that run still waits', lost(ofCall(), { intentOwner: 'alive' })],
-])('a pass notes %j on the intent if %s', (noted, _, pass) => {
+])('a pass records %j on the intent if %s', (noted, _, pass) => {
   expect(Object.keys(progressOf(pass))).toEqual(noted);
 });
 
@@ -172,14 +172,14 @@ test.each([
   ['PromotionUndone', 'no endpoint is published', undefined],
   ['PromotionUndone', 'this Region is still published', recordOf(west, 2)],
   ['PromotionUndone', 'the old primary has published itself again', recordOf(east, 3, { promotedAt: at(5) })],
-  ['X', 'people have switched back', recordOf(east, 3)],
-])('if the change ends with the old primary after a publication ahead, %s is paged when %s', (reason, _, record) => {
+  ['X', 'an operator has switched back', recordOf(east, 3)],
+])('if the change ends with the old primary after an early publication, %s is paged when %s', (reason, _, record) => {
   const pass = lost({ ...wasAhead, published: new Map([[west, answered(record)]]) });
   const [difference] = problemsOf(pass, { unsettled: aProblem('X'), now: new Date(now) });
   expect(difference && nameOf(difference)).toBe(reason);
 });
 
-test('with automation off, the command for an outage overrides the confirmations that cannot come', () => {
+test('with automation off, the command for an outage overrides the confirmations that are unavailable', () => {
   const unconfirmed = { automation: 'off', witness: new Map(), clientAlarms: [], hasWitness: false } as const;
   const datastore = { ...primaryLost().datastore, clientAlarms: [] };
   const [difference] = problemsOf(lost({ ...unconfirmed, datastore }), {
@@ -213,26 +213,26 @@ test.each<[what: string, Applied, Outage, news: Partial<DuePage> | undefined]>([
     over(began),
     { topic: 'over' },
   ],
-  ['a promotion that nobody paged is named', served(byRun), over(began), { topic: 'over', replaced: east }],
+  ['a promotion that was not paged is mentioned', served(byRun), over(began), { topic: 'over', replaced: east }],
   [
-    'a promotion is named once',
+    'a promotion is mentioned once',
     served(byRun),
     over(paged('over', 150), paged('began', 100)),
     { page: expect.objectContaining({ kind: 'over' }) as never },
   ],
   [
-    'a replaced Region is named once',
+    'a replaced Region is mentioned once',
     served(byRun),
     { ...over(began), replaced: east },
     { page: expect.objectContaining({ kind: 'over' }) as never },
   ],
   ['its end waits for a Region that misleads clients', served({ theirs: recordOf(east, 1) }), over(began), undefined],
-  ['its end waits for the own parameter', served(leadsEast), over(began), undefined],
+  ['its end waits for the local parameter', served(leadsEast), over(began), undefined],
   ['its end waits for no paged difference', served(leadsEast, knowing('X', 100)), over(began), { topic: 'over' }],
   ['a failure alone ends once all is settled', served(), over(paged('failed:X', 600)), { topic: 'over' }],
   ['a failure alone lasts with a difference', served({}, knowing('X', 100)), over(paged('failed:X', 600)), undefined],
   ['the return of the replaced Region is paged', returned(true), ended, { topic: 'follows' }],
-  ['so is its return after an earlier outage', returned(true), { ...ended, since: at(40) }, { topic: 'follows' }],
+  ['its return after an earlier outage is paged', returned(true), { ...ended, since: at(40) }, { topic: 'follows' }],
   ['its nodes must be replicas', returned(false), ended, undefined],
   [
     'its end waits for the page about writes at risk',
@@ -248,7 +248,7 @@ test.each<[what: string, Applied, Outage, news: Partial<DuePage> | undefined]>([
 test.each([
   [true, [began]],
   [false, [paged('over', 150), paged('began', 100)]],
-])('the end of an outage names the time of a promotion that only the parameter shows: %s', (isNamed, told) => {
+])('the end of an outage mentions the time of a promotion that only the parameter shows: %s', (isNamed, told) => {
   const mine = recordOf(west, 2, { promotedAt: at(283) });
   const news = duePage(served({ mine, theirs: mine }), { outage: over(...told), now });
   expect(JSON.stringify(news?.page).includes(timeOf(at(283)))).toBe(isNamed);
@@ -275,20 +275,20 @@ const unpublishedHere = observation({ mine: 'none', theirs: 'none', rest: { prob
 
 test.each<[isNoted: boolean, what: string, Applied]>([
   [true, 'the primary is lost', lost()],
-  [false, 'a switchover is at work here', lost(switching, { isClaimed: true })],
+  [false, 'a switchover is in progress here', lost(switching, { isClaimed: true })],
   [true, 'the run of a switchover has died', lost(switching)],
-  [false, 'a change began three minutes ago, and every Region answers', changing(180)],
+  [false, 'a change began three minutes ago, and every Region responds', changing(180)],
   [true, 'that change takes longer', changing(181)],
-  [true, 'that change is no move any more', changing(271)],
+  [true, 'that change is no longer a move', changing(271)],
   [true, 'this Region is separated, and is not accepting writes', lost(separated)],
   [false, 'nothing was ever published, and nothing has failed', passOver(unpublishedHere)],
   [
     true,
-    'nothing was ever published, and the pass holds',
+    'nothing was ever published, and the pass is held',
     passOver(unpublishedHere, { action: hold('Unconfirmed', 'd') }),
   ],
   [true, 'nothing was ever published, and checks fail', lost({ published: unpublishedHere.published })],
-])('an outage is noted: %s, if %s', (isNoted, _, applied) => {
+])('an outage is recorded: %s, if %s', (isNoted, _, applied) => {
   expect(nextOutage(applied, now) !== undefined).toBe(isNoted);
 });
 
@@ -299,17 +299,17 @@ test('after the end was paged, and the return of the replaced Region, the end is
 test.each([
   [3599, true],
   [3600, undefined],
-])('%i s after the page of a failover, a DNS record that did not follow is muted: %s', (seconds, isMuted) => {
+])('%i s after the page for a failover, a DNS record that did not follow is muted: %s', (seconds, isMuted) => {
   const pass = served({ rest: journal({ outage: over(paged('over', seconds)) }) });
   const [difference] = problemsOf(pass, { unsettled: aProblem('RecordNotChanged'), now: new Date(now) });
   expect(difference?.isMuted).toBe(isMuted);
 });
 
-test('the next pass learns since when the datastore changes, and when the API of the primary last answered', () => {
+test("the next pass is given the start time of the change and the time of the last response from the primary's API", () => {
   expect(rememberPass(changing(30))).toMatchObject({ changingSince: ago(30), primaryApiSeenAt: now });
 });
 
-test('the primary reminds people of each Region that is away, if there are three', () => {
+test('the primary reminds operators of each Region that is away, if there are three', () => {
   const three = new Map([
     [west, answered(threeView(west))],
     [east, answered(threeView(west))],
@@ -328,7 +328,7 @@ test('the primary reminds people of each Region that is away, if there are three
 
 const since = (seconds: number) => ({ outage: { ...down(), since: at(seconds), downSince: at(seconds) }, now });
 
-test('a standby without its cache pages a dark primary as soon as the persistence is over', () => {
+test('a standby without its cache pages about an unreachable primary as soon as the persistence period has passed', () => {
   const blind = lost({ touch: failed('unknown'), probe: undefined, witness: new Map(), clientAlarms: [] });
   const { persistence } = blind.observation.datastore.policy;
   expect(duePage(blind, since(persistence - 1))).toBeUndefined();
@@ -368,7 +368,7 @@ test('the next pass learns that a loss of keys was paged', () => {
   expect(rememberPass({ ...served(), emptiedNotedAt: now })).toMatchObject({ emptiedNotedAt: now });
 });
 
-test('in a game day, the reminder of a request names the time at which the game day gives up', () => {
+test('during a game day, the reminder of an approval request includes the time at which the game day times out', () => {
   const gameDayPause = { gameDay: 'g', since: at(600), until: at(-15), givesUpAt: at(-120) };
   const pass = lost(journal({ ...asking.incident, gameDayPause }));
   expect(whileDown(pass, { outage: down(), now })).toMatchObject({

@@ -12,7 +12,7 @@ const called = intent(2, { separateCalledAt: instant(now) });
 const done = noted({ ...called, publishedAt: instant(now) });
 const garbled = { outcome: 'unknown', detail: 'no record', garbled: true } as const;
 const finish = { kind: 'finish', epoch: called.epoch };
-/** Nothing is written, and people are reminded that they must rebuild the Global Datastore. */
+/** Nothing is written, and operators are reminded that they must rebuild the Global Datastore. */
 const reminded = (...facts: string[]) => ({
   kind: 'settled',
   parameter: separated,
@@ -40,7 +40,7 @@ test.each<Row>([
     held('TakesNoWrites'),
     { rest: { ...noted(called), ...silent } },
   ],
-  ['its run is at work', held('RunAtWork'), { rest: noted(called) }, { intentOwner: 'alive' }],
+  ['its run is in progress', held('RunAtWork'), { rest: noted(called) }, { intentOwner: 'alive' }],
   ['another was promoted since', copy, { other: seen(east), theirs: east3, rest: noted(called) }],
   ['it left without us', held('NotAMember'), {}],
   ['it left after our promotion, and without our call', held('NotAMember'), { rest: noted(intent(2)) }],
@@ -51,10 +51,18 @@ test.each<Row>([
   ],
   ['it is published', reminded('accepts writes independently'), { mine: separated, rest: done }],
   ['its parameter was overwritten', finish, { rest: { ...done, published: new Map([[west, garbled]]) } }],
-  ['a person published it', { kind: 'adopt' }, { mine: byHand }],
-  ['a person published it, and a shard does not accept writes', held('TakesNoWrites'), { mine: byHand, rest: silent }],
-  ['it is a member, and no primary', held('PrimaryUnpublished'), { mine: separated, own: seen(east), rest: joined }],
-  ['people have rebuilt with it', reminded('still published'), { mine: separated, own: seen(west), rest: joined }],
+  ['an operator published it', { kind: 'adopt' }, { mine: byHand }],
+  [
+    'an operator published it, and a shard does not accept writes',
+    held('TakesNoWrites'),
+    { mine: byHand, rest: silent },
+  ],
+  [
+    'it is a member, but not the primary',
+    held('PrimaryUnpublished'),
+    { mine: separated, own: seen(east), rest: joined },
+  ],
+  ['an operator has rebuilt with it', reminded('still published'), { mine: separated, own: seen(west), rest: joined }],
 ])('Reconcile in a separated Region: %s', (_, expected, facts, standing = { intentOwner: 'dead' }) => {
   const rest = { member: answered(aloneView(west)), ...facts.rest };
   expect(step({ own: failed('refused'), other: failed('dark'), theirs: 'dark', ...facts, rest }, standing)).toEqual(
@@ -67,13 +75,17 @@ const secondary = { memory: { ...memory(2), secondaryAtEpoch: separated.epoch } 
 const ownCall = noted(intent(1, { to: east, epoch: { counter: 1, region: east } }));
 
 /**
- * This Region is us-east-1, which is back and PRIMARY of the remaining Global Datastore. Clients must not be led to it
- * again.
+ * This Region is us-east-1, which has recovered and is PRIMARY of the remaining Global Datastore. Clients must not be
+ * pointed to it again.
  */
 test.each<Row>([
   ['it copies the separated record, against its own view', { kind: 'copy', parameter: separated }, {}],
   ['the other cluster is still a member', held('Unconfirmed'), { rest: known(memberView(west, 'SECONDARY')) }],
-  ['the other Region is dark', held('Unconfirmed'), { rest: { separatedMembers: new Map([[west, failed('dark')]]) } }],
+  [
+    'the other Region is unreachable',
+    held('Unconfirmed'),
+    { rest: { separatedMembers: new Map([[west, failed('dark')]]) } },
+  ],
   [
     'the other Region still sees the group, and its cluster cannot be read',
     held('Unconfirmed'),

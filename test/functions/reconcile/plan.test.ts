@@ -22,7 +22,7 @@ import {
 import type { Facts } from '../../support/standing.ts';
 import { held, intent, memory, noted, observation, promoted, seen, step, writing } from '../../support/standing.ts';
 
-/** A step as text: what is done and under which epoch, or why nothing is done. */
+/** Formats a step as text: the action and its epoch, or the reason why nothing is done. */
 const wordOf = (it: ReconcileAction): string => {
   if (it.kind === 'hold') return it.reason;
   if (it.kind === 'finish') return `finish ${formatEpoch(it.epoch)}`;
@@ -37,9 +37,9 @@ const incident = (parts: object) => ({ incident: { datastore: 'sessions', ...par
 const published = (...all: readonly (readonly [string, PublishedResult])[]) => ({ rest: { published: new Map(all) } });
 const dead = { intentOwner: 'dead' } as const;
 const silent = { touch: writing(false) };
-/** Every Region sees us-west-2 as the primary. */
+/** Every Region reports us-west-2 as the primary. */
 const agreed = { own: seen(west), other: seen(west) };
-/** The run is dead, and since then this Region saw itself as SECONDARY. */
+/** The run is dead, and this Region has since observed itself as SECONDARY. */
 const later = { ...dead, memory: { ...memory(2), secondaryAtEpoch: epoch(2, west) } };
 const none = { mine: 'none', theirs: 'none' } as const;
 const nothing = { here: east, ...none };
@@ -51,7 +51,7 @@ const withClaim = (owner: string, yielding = false) => ({
   rest: incident({ claim: claimed(owner, yielding) }),
 });
 
-/** This Region's own noted call, together with the claim of a run that only waits. */
+/** This Region's own recorded call, together with the claim of a run that only waits. */
 const beside = (owner: string) => ({
   ...promoted,
   rest: incident({ ...noted(call).incident, claim: claimed(owner, true) }),
@@ -66,14 +66,14 @@ const settled: readonly Row[] = [
   ['settled', 'the published primary is the primary', {}],
   [
     'settled',
-    'the published primary is the primary but another Region has an older record',
+    'the published primary is the primary, but another Region has an older record',
     { ...agreed, mine: west2 },
   ],
   ['settled', 'no endpoint is published, and another Region is the primary', { mine: 'none', theirs: 'none' }],
   ['first', 'nothing was ever published, and every Region agrees', nothing],
   [
     'RolesUnclear',
-    'nothing was ever published, and another Region sees another primary',
+    'nothing was ever published, and another Region reports another primary',
     { ...nothing, other: seen(west) },
   ],
   [
@@ -92,14 +92,14 @@ const settled: readonly Row[] = [
     { ...nothing, rest: { recordEpoch: failed('unknown') } },
   ],
   ['TakesNoWrites', 'nothing was ever published, and a shard does not accept writes', { ...nothing, rest: silent }],
-  ['Unreadable', 'the own parameter cannot be read', { mine: 'dark' }],
-  ['Unreadable', 'the own parameter was not read', published([east, answered(east1)])],
-  ['Unreadable', 'the own API is not responding', { own: failed('dark') }],
-  ['Unreadable', 'the own API was not asked', { rest: { groups: new Map() } }],
+  ['Unreadable', 'the local parameter cannot be read', { mine: 'dark' }],
+  ['Unreadable', 'the local parameter was not read', published([east, answered(east1)])],
+  ['Unreadable', 'the local API is not responding', { own: failed('dark') }],
+  ['Unreadable', 'the local API was not asked', { rest: { groups: new Map() } }],
   ['RolesUnclear', 'there is no primary', { own: seen('nowhere') }],
-  ['NotAMember', 'this Region is no member', { own: answered({ ...groupView(east), members: [] }) }],
+  ['NotAMember', 'this Region is not a member', { own: answered({ ...groupView(east), members: [] }) }],
   ['NotAMember', 'it is not configured', { rest: { datastore: { ...sessions, replicationGroups: {} } } }],
-  ['PrimaryUnpublished', 'another Region is the primary than is published', { mine: west2, theirs: west2 }],
+  ['PrimaryUnpublished', 'the primary is not the published Region', { mine: west2, theirs: west2 }],
 ];
 
 const ownCall: readonly Row[] = [
@@ -111,8 +111,8 @@ const ownCall: readonly Row[] = [
     { ...called(), rest: { incident: { ...called().rest.incident, claim: claimBy('run-1') } } },
     { owner: 'ended', intentOwner: 'ended' },
   ],
-  ['RunAtWork', 'its run may live', called()],
-  ['adopt', 'its call was refused, and somebody promoted it later', called({ refusedAt: instant(now) }), later],
+  ['RunAtWork', 'its run may still be running', called()],
+  ['adopt', 'its call was rejected, and someone promoted it later', called({ refusedAt: instant(now) }), later],
   ['adopt', 'its call is too old to have worked', called({ calledAt: instant(now - 3_600_001) }), later],
   [
     'adopt',
@@ -132,7 +132,7 @@ const ownCall: readonly Row[] = [
     called({ calledAt: instant(now - 3_600_001), foundEmptyAt: instant(now) }),
     later,
   ],
-  ['RunAtWork', 'its run lives', called(), { intentOwner: 'alive' }],
+  ['RunAtWork', 'its run is still running', called(), { intentOwner: 'alive' }],
   ['TakesNoWrites', 'a shard does not accept writes', { ...promoted, rest: { ...noted(intent(2)), ...silent } }, dead],
   [
     'finish 2 us-west-2',
@@ -142,14 +142,19 @@ const ownCall: readonly Row[] = [
   ],
   ['RolesUnclear', 'it was published', called({ publishedAt: instant(now) }), dead],
   ['settled', 'another Region is the primary', { rest: noted(intent(2)) }, dead],
-  ['RolesUnclear', 'a higher epoch stands', { ...promoted, rest: { ...noted(call), ...highest(3, east) } }, dead],
+  ['RolesUnclear', 'a higher epoch exists', { ...promoted, rest: { ...noted(call), ...highest(3, east) } }, dead],
   ['RolesUnclear', 'it was for another Region', called({ to: east }), dead],
-  ['finish 2 us-west-2', 'it is of a clock that is a minute ahead', called({ calledAt: instant(now + 60_000) }), dead],
-  ['RolesUnclear', 'it is of the future: forged', called({ calledAt: instant(now + 60_001) }), dead],
+  [
+    'finish 2 us-west-2',
+    'it comes from a clock that is a minute ahead',
+    called({ calledAt: instant(now + 60_000) }),
+    dead,
+  ],
+  ['RolesUnclear', 'it is from the future, so it is forged', called({ calledAt: instant(now + 60_001) }), dead],
   ['RolesUnclear', 'a promotion by Reconcile: forged', called({ owner: 'reconcile/1' }), dead],
   ['finish 2 us-west-2', 'an adoption by Reconcile', called({ owner: 'reconcile/1', kind: 'adopt' }), dead],
-  ['finish 2 us-west-2', 'its run waits for people', beside('run-1')],
-  ['RunAtWork', 'another run waits for people', beside('run-9')],
+  ['finish 2 us-west-2', 'its run is waiting for approval', beside('run-1')],
+  ['RunAtWork', 'another run is waiting for approval', beside('run-9')],
 ];
 
 const byHand = { ...west2, byHand: true as const };
@@ -164,40 +169,44 @@ const adopted: readonly Row[] = [
   ['adopt', 'it was SECONDARY at an epoch that is gone', promoted, { memory: memory(9) }],
   ['RolesUnclear', 'it was never seen SECONDARY', promoted, { memory: memory(undefined, false) }],
   ['RolesUnclear', 'nothing is remembered', promoted],
-  ['RolesUnclear', 'another Region sees another primary', { ...promoted, other: seen(east) }, { memory: memory(1) }],
+  ['RolesUnclear', 'another Region reports another primary', { ...promoted, other: seen(east) }, { memory: memory(1) }],
   ['TakesNoWrites', 'a shard does not accept writes', { ...promoted, rest: silent }, { memory: memory(1) }],
   ['TakesNoWrites', 'TouchCache fails', { ...promoted, rest: { touch: failed('unknown') } }, { memory: memory(1) }],
   ['RunAtWork', 'a run is in progress', withClaim('run-1'), { owner: 'alive', memory: memory(1) }],
-  ['RunAtWork', 'a run may be at work', withClaim('run-1'), { owner: 'unknown', memory: memory(1) }],
+  ['RunAtWork', 'a run may be in progress', withClaim('run-1'), { owner: 'unknown', memory: memory(1) }],
   [
     'RunAtWork',
-    'a function of a run that ended may be at work',
+    'a function of a run that ended may be in progress',
     withClaim('run-1'),
     { owner: 'ended', memory: memory(1) },
   ],
   ['adopt', 'the run is dead', withClaim('run-1'), { owner: 'dead', memory: memory(1) }],
   ['adopt', 'the run only waits', withClaim('run-1', true), { owner: 'alive', memory: memory(1) }],
-  ['adopt', 'a person published it', brokenGlass],
-  ['adopt', 'a person edited it, and not its copy', { ...agreed, mine: { ...west2, port: 1 }, theirs: west2 }],
-  ['TakesNoWrites', 'a person published it, and a shard does not accept writes', { ...brokenGlass, rest: silent }],
-  ['RolesUnclear', 'a person published it, and another Region disagrees', { ...brokenGlass, other: seen(east) }],
+  ['adopt', 'an operator published it', brokenGlass],
+  ['adopt', 'an operator edited it, and not its copy', { ...agreed, mine: { ...west2, port: 1 }, theirs: west2 }],
+  ['TakesNoWrites', 'an operator published it, and a shard does not accept writes', { ...brokenGlass, rest: silent }],
+  ['RolesUnclear', 'an operator published it, and another Region disagrees', { ...brokenGlass, other: seen(east) }],
   [
     'copy 5 us-east-1',
-    'a person published it, and another Region was promoted',
+    'an operator published it, and another Region was promoted',
     { ...brokenGlass, other: seen(east), theirs: east5 },
   ],
-  ['adopt', 'every Region names it, though another is published at a higher epoch', misled],
+  ['adopt', 'every Region reports it as the primary, although another is published at a higher epoch', misled],
   ['PrimaryUnpublished', 'the views may be older than the promotion of another Region', rivalPromoted(41_000)],
-  ['adopt', 'every Region still names it long after the promotion of another Region', rivalPromoted(90_000)],
+  ['adopt', 'every Region still reports it long after the promotion of another Region', rivalPromoted(90_000)],
   [
     'adopt',
-    'every Region names it, though no record is left',
+    'every Region reports it, though no record is left',
     { ...agreed, ...none, rest: incident({ epoch: epoch(3, east) }) },
   ],
-  ['adopt', 'every Region names it, though its journal was lost', { ...misled, rest: highest(8, west) }],
+  ['adopt', 'every Region reports it, though its journal was lost', { ...misled, rest: highest(8, west) }],
   ['RolesUnclear', 'one Region is not responding', { ...misled, other: failed('dark') }],
   ['PrimaryUnpublished', 'change in progress', { ...misled, other: answered(groupView(west, 'modifying')) }],
-  ['adopt', 'its journal was lost, and every Region names it', { ...agreed, mine: west3, theirs: west3, rest: behind }],
+  [
+    'adopt',
+    'its journal was lost, and every Region reports it',
+    { ...agreed, mine: west3, theirs: west3, rest: behind },
+  ],
   ['adopt', 'its journal and its record were lost', { ...agreed, mine: 'none', theirs: west3, rest: behind }],
   [
     'JournalBehind',
@@ -211,7 +220,7 @@ const adopted: readonly Row[] = [
   ],
   [
     'Unconfirmed',
-    'change in progress, and the Region of a higher epoch names this one',
+    'a change is in progress, and the Region with a higher epoch points to this one',
     { ...agreed, other: answered(groupView(west, 'modifying')), mine: east1, theirs: east5 },
   ],
   ['JournalBehind', 'its journal was lost, and another Region is the primary', { mine: west3, rest: behind }],
@@ -231,36 +240,44 @@ const third = (theirs: PublishedResult) =>
 const done = intent(2, { publishedAt: instant(now) });
 const replaced = { own: seen(west), mine: 'none', theirs: east1 } as const;
 const copied: readonly Row[] = [
-  ['copy 2 us-west-2', 'its own API confirms it', moved],
-  ['copy 2 us-west-2', 'its own API confirms it, against the view of an old primary', { ...moved, own: seen(east) }],
+  ['copy 2 us-west-2', "that Region's API confirms it", moved],
   [
     'copy 2 us-west-2',
-    'its own API confirms it, while the API of this Region is dark',
+    "that Region's API confirms it, against the view of an old primary",
+    { ...moved, own: seen(east) },
+  ],
+  [
+    'copy 2 us-west-2',
+    "that Region's API confirms it, while the local API is unreachable",
     { ...moved, own: failed('dark') },
   ],
   ['copy 2 us-west-2', 'no endpoint is published here', { ...moved, mine: 'none' }],
-  ['Unconfirmed', 'its own API is dark', { ...moved, other: failed('dark') }],
+  ['Unconfirmed', "that Region's API is unreachable", { ...moved, other: failed('dark') }],
   ['Unconfirmed', 'its Region was not read', { theirs: recordOf(outside, 9) }],
-  ['Unconfirmed', 'only a third Region holds it, and its own publishes nothing', third(answered(undefined))],
-  ['Unconfirmed', 'only a third Region holds it, and its own a lower one', third(answered(recordOf(east, 3)))],
-  ['Unconfirmed', 'only a third Region holds it, and its own cannot be read', third(failed('dark'))],
+  ['Unconfirmed', 'only a third Region has it, and its own Region publishes nothing', third(answered(undefined))],
+  [
+    'Unconfirmed',
+    'only a third Region has it, and its own Region has a lower epoch',
+    third(answered(recordOf(east, 3))),
+  ],
+  ['Unconfirmed', 'only a third Region has it, and its own Region cannot be read', third(failed('dark'))],
   [
     'PrimaryUnpublished',
-    'both Regions name this one, which is not accepting writes yet',
+    'both Regions report this one as the primary, but it is not accepting writes yet',
     { ...agreed, mine: west2, theirs: recordOf(east, 5), rest: { touch: writing(false) } },
   ],
-  ['copy 1 us-east-1', 'somebody edited the copy here', { mine: { ...east1, port: 1 } }],
+  ['copy 1 us-east-1', 'someone edited the copy here', { mine: { ...east1, port: 1 } }],
   [
     'settled',
-    'somebody edited the copy here, and the primary is not responding',
+    'someone edited the copy here, and the primary is not responding',
     { mine: { ...east1, port: 1 }, theirs: 'dark' },
   ],
-  ['copy 5 us-west-2', 'it is the own record, which was lost here', kept],
-  ['copy 5 us-west-2', 'it is the own record, and nothing is left here', { ...kept, mine: 'none' }],
-  ['adopt', 'it is an edited copy of the own record, which is older here', editedElsewhere],
-  ['adopt', 'it is an edited copy of the own record, and nothing is left here', { ...editedElsewhere, mine: 'none' }],
-  ['Unconfirmed', 'it is the own record, and another Region is the primary', { ...kept, own: seen(east) }],
-  ['finish 2 us-west-2', 'the own one replaced it, and was deleted', { ...replaced, rest: noted(done) }],
+  ['copy 5 us-west-2', 'it is the local record, which was lost here', kept],
+  ['copy 5 us-west-2', 'it is the local record, and nothing is left here', { ...kept, mine: 'none' }],
+  ['adopt', 'it is an edited copy of the local record, which is older here', editedElsewhere],
+  ['adopt', 'it is an edited copy of the local record, and nothing is left here', { ...editedElsewhere, mine: 'none' }],
+  ['Unconfirmed', 'it is the local record, and another Region is the primary', { ...kept, own: seen(east) }],
+  ['finish 2 us-west-2', 'the local one replaced it, and was deleted', { ...replaced, rest: noted(done) }],
   [
     'settled',
     'a third Region replaced it',
@@ -268,7 +285,7 @@ const copied: readonly Row[] = [
   ],
 ];
 
-/** This Region's own parameter was overwritten with text that is no record. */
+/** This Region's parameter was overwritten with text that is not a valid record. */
 const garbled = { outcome: 'unknown', detail: 'no record', garbled: true } as const;
 const overwritten = (theirs: Facts['theirs'], facts: Facts = {}): Facts => {
   const there: PublishedResult =
@@ -290,15 +307,15 @@ const mended: readonly Row[] = [
   ['copy 1 us-east-1', 'the primary publishes itself', overwritten(east1)],
   ['Unconfirmed', 'the primary is not responding', overwritten(east1, { other: failed('dark') })],
   ['finish 4 us-west-2', 'it is the primary, by its own call', overwritten('dark', { ...own4, other: failed('dark') })],
-  ['finish 4 us-west-2', 'it is the primary by its own call, beside an older copy', overwritten(west2, own4)],
+  ['finish 4 us-west-2', 'it is the primary by its own call, alongside an older copy', overwritten(west2, own4)],
   [
     'finish 4 us-west-2',
-    'it is the primary by its own call, beside an intact copy',
+    'it is the primary by its own call, alongside an intact copy',
     overwritten(recordOf(west, 4), own4),
   ],
   [
     'copy 2 us-west-2',
-    'it is the primary without a call, beside a copy',
+    'it is the primary without a call, alongside a copy',
     overwritten(west2, { ...agreed, rest: journaled }),
   ],
   ['adopt', 'it is the primary without a call or a copy', overwritten(east1, agreed), { memory: memory(1) }],
@@ -307,11 +324,11 @@ const mended: readonly Row[] = [
 
 const check = (expected: string, _: string, facts: Facts, standing: Partial<PlanInput> = {}): void =>
   expect(wordOf(step(facts, standing))).toBe(expected);
-test.each<Row>(settled)('Reconcile comes to %s if %s', check);
-test.each<Row>(ownCall)('Reconcile comes to %s for a promotion call of this Region: %s', check);
-test.each<Row>(adopted)('Reconcile comes to %s for a primary that people promoted: %s', check);
-test.each<Row>(copied)('Reconcile comes to %s for a higher epoch from another Region: %s', check);
-test.each<Row>(mended)('Reconcile comes to %s for an overwritten parameter: %s', check);
+test.each<Row>(settled)('Reconcile results in %s if %s', check);
+test.each<Row>(ownCall)('Reconcile results in %s for a promotion call of this Region: %s', check);
+test.each<Row>(adopted)('Reconcile results in %s for a primary that an operator promoted: %s', check);
+test.each<Row>(copied)('Reconcile results in %s for a higher epoch from another Region: %s', check);
+test.each<Row>(mended)('Reconcile results in %s for an overwritten parameter: %s', check);
 
 test('Reconcile copies a record only from the Region that publishes itself, or says what is missing', () => {
   const odd = recordOf(west, 2, { primary: 'somewhere.else.example.com' });
@@ -323,12 +340,12 @@ test('Reconcile copies a record only from the Region that publishes itself, or s
   expect(step({ ...moved, other: failed('dark') })).toMatchObject({ detail: expect.stringContaining('its own API') });
 });
 
-/** N15: PRIMARY in the own view may be stale, if another Region was promoted since. */
+/** N15: the local view of PRIMARY may be stale if another Region has been promoted since. */
 test.each([
-  ['settled', 'it leads here', east, false],
-  ['settled', 'it leads elsewhere, and writes pass', west, true],
-  ['TakesNoWrites', 'it leads elsewhere, and writes do not pass', west, false],
-])('Reconcile comes to %s for the DNS record if %s', (expected, _, leadsTo, wrote) => {
+  ['settled', 'it points here', east, false],
+  ['settled', 'it points elsewhere, and writes succeed', west, true],
+  ['TakesNoWrites', 'it points elsewhere, and writes fail', west, false],
+])('Reconcile results in %s for the DNS record if %s', (expected, _, leadsTo, wrote) => {
   const names = [{ name: 'sessions.example.internal', outcome: 'found' as const, cname: endpointOf(leadsTo), txt: [] }];
   const shards = [shardLook({ role: 'master', wrote })];
   const touch = answered(touchAnswer({ local: { reach: 'alive', shards }, names }));
@@ -346,7 +363,7 @@ test.each([
   [false, 2, [true, false]],
   [false, 2, [true]],
   [false, 0, []],
-])('a cluster takes writes: %s, with %d shards whose writes succeeded %j', (expected, count, wrote) => {
+])('a cluster accepts writes: %s, with %d shards whose writes succeeded %j', (expected, count, wrote) => {
   const shards = Array.from({ length: count }, (_, at) => ({ id: `${at}`, status: 'available' }));
   const looks = wrote.map((it, at) => shardLook({ shard: `${at}`, wrote: it }));
   const touch = answered(touchAnswer({ local: { reach: 'alive', shards: looks } }));
@@ -386,7 +403,7 @@ test.each([
   expect(step({ ...promoted, rest }, { intentOwner: 'dead', memory: memory(1) }).kind).toBe(kind);
 });
 
-test('a lost parameter is not restored while the primary takes no writes', () => {
+test('a lost parameter is not restored while the primary does not accept writes', () => {
   const facts = { own: seen(west), other: seen(west), mine: 'none', theirs: recordOf(west, 2) } as const;
   expect(step({ ...facts, rest: { touch: writing(false) } })).toEqual(held('TakesNoWrites'));
 });
@@ -395,7 +412,7 @@ test('an edited copy stays while the API of the primary does not confirm the ori
   expect(step({ other: failed('dark'), mine: recordOf(east, 1, { port: 1 }) }).kind).not.toBe('copy');
 });
 
-test('during a change, a primary that was a secondary under another epoch is not published by itself', () => {
+test('during a change, a primary that was a secondary under another epoch is not published automatically', () => {
   const changing = answered(groupView(west, 'modifying'));
   expect(step({ own: changing, other: changing }, { memory: memory(2) })).toEqual(held('PrimaryUnpublished'));
 });

@@ -13,7 +13,10 @@ import { answered, failed, recordOf, shardLook, touchAnswer } from '../../suppor
 import { east, groupView, instant, now, outside, sessions, west } from '../../support/sessions.ts';
 import { type Facts, intent, memory, observation, promoted, seen, step } from '../../support/standing.ts';
 
-/** us-west-2 was published under epoch 2, and is cut off. Each test adds one sign that us-east-1 has taken over. */
+/**
+ * us-west-2 was published under epoch 2 and is isolated. Each test adds one piece of evidence that us-east-1 has taken
+ * over.
+ */
 const [own, later] = [recordOf(west, 2), recordOf(east, 3)];
 const incident = { datastore: 'sessions', epoch: own.epoch, intent: intent(2, { publishedAt: instant(now) }) };
 const datastore = { ...sessions, announcePrimary: true };
@@ -59,7 +62,7 @@ test.each<[string, Given]>([
   ["the successor's parameter, ahead of its API", { theirs: later, other: changing }],
   ['a copy that its journal vouches for', { mine: later, rest: { incident: { ...incident, epoch: later.epoch } } }],
   ['the epoch in DNS, although its API says SECONDARY already', { own: seen(east), rest: inDns, known: memory(3) }],
-  ['the epoch in DNS, while its own API is down', { own: failed('dark'), rest: inDns }],
+  ['the epoch in DNS, while its API is down', { own: failed('dark'), rest: inDns }],
 ])('a replaced primary names its successor in the key and in its page, on %s', (_, given) => {
   expect(epochToFenceWith(passOf(given))).toEqual(later.epoch);
   expect(passOf(given).assessed.situation.availability.state).not.toBe('served');
@@ -74,7 +77,7 @@ test.each<[string, Given]>([
   ['an acknowledgement', { rest: { acknowledged } }],
   ['the key', { rest: inKey }],
   ["a third Region's copy", { rest: inThird }],
-])('%s is hearsay: it pages and stops a publication, but leaves the key alone', (_, given) => {
+])('%s is indirect evidence: it sends a page and blocks a publication, but does not change the key', (_, given) => {
   const pass = passOf(given);
   const { evidence, situation } = pass.assessed;
   expect(epochToFenceWith(pass)).toBeUndefined();
@@ -85,15 +88,15 @@ test.each<[string, Given]>([
 });
 
 test.each<[string, Given]>([
-  ['the standby is only dark', {}],
-  ["somebody edited this Region's parameter", { mine: later }],
+  ['the standby is only unreachable', {}],
+  ["someone edited this Region's parameter", { mine: later }],
   ['the other Region calls itself a secondary', { rest: inDns, other: seen(west) }],
   ["the other Region's parameter refutes an acknowledgement", { rest: { acknowledged }, theirs: own }],
-  ['people promoted this Region again', { rest: inDns, known: memory(3) }],
-  ['people are promoting this Region again', { theirs: later, other: changing, known: demoted }],
+  ['an operator promoted this Region again', { rest: inDns, known: memory(3) }],
+  ['operators are promoting this Region again', { theirs: later, other: changing, known: demoted }],
   ['its key is from its time as a secondary', { rest: inKey, known: demoted }],
   ['it was never published', { mine: later, theirs: later, rest: { incident: { datastore: 'sessions' } } }],
-  ['the epoch is of no member', { rest: { recordEpoch: answered({ counter: 3, region: outside }) } }],
+  ['the epoch does not belong to a member', { rest: { recordEpoch: answered({ counter: 3, region: outside }) } }],
   ['no epoch can be read', { mine: 'none', rest: { incident: { ...incident, epoch: undefined } } }],
 ])('a primary has no successor if %s', (_, given) => {
   expect(passOf(given).assessed.evidence.successor).toBeUndefined();
@@ -136,13 +139,13 @@ test.each([
   ['auto', later.epoch, 'points to us-east-1, so clients that follow it do not write to us-west-2.'],
   ['auto', own.epoch, 'still points to us-west-2.'],
   ['off', own.epoch, 'still points to us-west-2, because the automation switch is off.'],
-] as const)('the page says what the key holds after the pass: %s, %j', (automation, announced, words) => {
+] as const)('the page says what the key contains after the pass: %s, %j', (automation, announced, words) => {
   expect(problemsIn({ rest: { ...inDns, automation } }, announced)[0]?.facts).toContain(
     `The key failover:primary in us-west-2 ${words}`,
   );
 });
 
-test('the successor is stored for gdf status, and its endpoint so that an override can change the record', () => {
+test('the successor is stored for gdf status, along with its endpoint so that an override can change the DNS record', () => {
   const pass = passOver(passOf({ rest: inDns }).observation);
   expect(rememberPass(pass).successor).toEqual({ epoch: later.epoch });
   expect(rememberPass(pass).knownHosts).toContain(later.primary);
@@ -153,7 +156,7 @@ test('a Region that was a secondary since its publication takes a new epoch, alt
   expect([passOf({}).action.kind, passOf({ known }).action.kind]).toEqual(['settled', 'adopt']);
 });
 
-test('a primary watches for a successor only while a Region is dark, and none is known', () => {
+test('a primary watches for a successor only while a Region is unreachable, and none is known', () => {
   const watches = (given: Given) => mayBeReplacedUnseen(passOf(given).observation);
   expect([{}, { theirs: own }, { rest: inDns }].map(watches)).toEqual([true, false, false]);
 });

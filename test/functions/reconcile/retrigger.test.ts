@@ -10,9 +10,9 @@ const at = (
 const before = { downSince: instant(ago(600)), attempts: 5, lastAttemptAt: instant(ago(900)) };
 
 test.each([
-  ['something speaks against a promotion', false, [0, 1, 3, 7, 15, 30, 45, 60]],
-  ['nothing speaks against a promotion', true, [...Array(12).keys(), 13, 17, 25, 40, 55]],
-])('during an outage, runs start at once and then at growing intervals, if %s', (_, isReady, minutes) => {
+  ['something blocks a promotion', false, [0, 1, 3, 7, 15, 30, 45, 60]],
+  ['nothing blocks a promotion', true, [...Array(12).keys(), 13, 17, 25, 40, 55]],
+])('during an outage, runs start immediately and then at growing intervals, if %s', (_, isReady, minutes) => {
   const starts: number[] = [];
   let memory: Retrigger | undefined;
   for (let minute = 0; minute <= 62; minute++) {
@@ -26,14 +26,14 @@ test.each([
 
 test.each([
   ['something forbids a run', { mayStart: false }],
-  ['a look cannot tell', { outage: 'unknown' as const }],
+  ['a check cannot tell', { outage: 'unknown' as const }],
 ])('while %s, no run starts, and the start of the outage is remembered', (_, facts) => {
   expect(at(before, facts)).toEqual({ start: false, memory: before });
   expect(at(undefined, facts)).toMatchObject({ start: false, memory: { attempts: 0 } });
   expect(at(before).start).toBe(true);
 });
 
-test('after a recovery, the next outage starts runs at once again', () => {
+test('after a recovery, the next outage again starts runs immediately', () => {
   expect(at(before, { outage: 'not' })).toEqual({ start: false, memory: { attempts: 0 } });
   expect(at({ attempts: 0 })).toMatchObject({ start: true, memory: { downSince: instant(now), attempts: 1 } });
 });

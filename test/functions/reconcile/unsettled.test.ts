@@ -10,9 +10,9 @@ import { observation } from '../../support/standing.ts';
 const named = (name: string, cause?: Error): Error => Object.assign(new Error('why', { cause }), { name });
 
 test.each([
-  ['a lost claim is no difference', new ClaimLost('why'), undefined],
-  ['a switch that was just turned off may be on again soon', new SwitchedOff('why'), transientMs],
-  ['an unknown error is paged at once', named('AccessDenied'), 0],
+  ['a lost claim is not a difference', new ClaimLost('why'), undefined],
+  ['an automation switch that was just turned off may be on again soon', new SwitchedOff('why'), transientMs],
+  ['an unknown error is paged immediately', named('AccessDenied'), 0],
   ['a DNS change that timed out may pass', named('RecordNotChanged', named('TimeoutError')), transientMs],
   ['resolvers get ten minutes', named('RecordUnresolved'), 600_000],
 ])('%s', (_, error, delayMs) => {
@@ -20,7 +20,7 @@ test.each([
   expect(problem && delayOf(problem)).toBe(delayMs);
 });
 
-test('while deployments differ, people get the request that publishes this Region', () => {
+test('while deployments differ, the page includes the request that publishes this Region', () => {
   expect(failedDifference(observation(), named('DeploymentsDiffer'))?.requests).toMatchObject([
     { region: west, input: { datastore: 'sessions' } },
   ]);
@@ -39,7 +39,7 @@ test('a new datastore that is configured as off only gets a reminder, without a 
   });
 });
 
-test('a repair that the switch forbids is paged only if it stays undone', () => {
+test('a repair that the automation switch blocks is paged only if it is still needed later', () => {
   const look = observation({ rest: { automation: 'off' } });
   expect(forbiddenDifference(look, { kind: 'settled', undone: 'x' })).toMatchObject({
     detail: 'x, but the automation switch is off',
@@ -48,7 +48,7 @@ test('a repair that the switch forbids is paged only if it stays undone', () => 
   });
 });
 
-test('if the switch forbids a publication, people get the request that makes it', () => {
+test('if the automation switch blocks a publication, the page includes the request that performs it', () => {
   const look = observation({ rest: { automation: 'off' } });
   expect(forbiddenDifference(look, { kind: 'adopt', undone: 'x' }).requests).toMatchObject([{ region: west }]);
 });

@@ -38,7 +38,7 @@ const separated = recordOf(west, 2, { separated: true });
 const leading = (facts: Facts, parts: Partial<Applied> = {}) =>
   passOver(observation({ own: seen(west), other: seen(west), mine, theirs: mine, ...facts }), parts);
 
-/** Gaps of a minute, which ended so many seconds ago. */
+/** One-minute gaps that ended this many seconds ago. */
 const gaps = (...ends: number[]) => ({
   probe: probeMemory({ gaps: { primary: east, times: ends.map((end) => ({ from: ago(end + 60), to: ago(end) })) } }),
 });
@@ -47,11 +47,11 @@ const often = gaps(300, 200, 10);
 test.each<[boolean, string, Applied]>([
   [true, 'the preferred standby sees it', lost(often)],
   [false, 'the primary has a standby', leading({ rest: often })],
-  [true, 'no standby answers the primary', leading({ other: failed('dark'), rest: often })],
+  [true, 'the primary cannot reach any standby', leading({ other: failed('dark'), rest: often })],
   [true, 'the primary is separated', leading({ mine: separated, theirs: separated, rest: often })],
   [
     false,
-    'the gaps have woken people',
+    'the gaps have opened an incident',
     lost({ ...often, ...journal({ outage: down({ topic: 'question', at: at(210) }) }) }),
   ],
   [true, 'it was paged, and one gap is recent', lost(gaps(590), paged('PrimaryFlapping'))],
@@ -85,7 +85,7 @@ test.each<[string, string, Applied, Outage]>([
   ['NotLasting', 'the primary has returned between two passes', lost(often), down()],
   ['AlreadyPaged', 'a page has just said that there is nothing to do', lost(), quiet(100)],
   ['held', 'the outage has outlasted that page', lost(), quiet(120)],
-  ['AlreadyPaged', 'an incident is open beside that page', lost(), quiet(120, 'APPROVE')],
+  ['AlreadyPaged', 'an incident is open alongside that page', lost(), quiet(120, 'APPROVE')],
   ['ChangeUnderWay', 'another Region takes over', leading(dead, since(60)), down()],
   ['held', 'that takes four minutes', leading(dead, since(240)), down()],
   ['ChangeUnderWay', 'DNS has not followed a move yet', leading(stranded, since(60)), over],
@@ -103,12 +103,12 @@ test.each<[string, string, Applied, Outage]>([
     leading({}, { problems: [aProblem('RecordNotChanged')] }),
     over,
   ],
-])('a pass answers %s if %s', (expected, _, pass, outage) => {
+])('a pass returns %s if %s', (expected, _, pass, outage) => {
   const due = dueOutagePage(pass, { outage, now });
   expect(typeof due === 'string' ? due : due.page.kind).toBe(expected);
 });
 
-test('a Region that has left the Global Datastore waits for the page of another only if one answers', () => {
+test("a Region that has left the Global Datastore waits for another Region's page only if one responds", () => {
   const member = answered({ ...memberView(west, 'SECONDARY'), role: undefined, globalReplicationGroupId: undefined });
   const outage = { ...down(), downSince: at(sessions.policy.persistence) };
   const waits = [seen(east), failed('dark')].map((other) => {
@@ -122,10 +122,10 @@ test('a Region that has left the Global Datastore waits for the page of another 
 });
 
 test.each<[boolean, string, Facts]>([
-  [true, 'its own cache is not accepting writes', { other: seen(east), rest: { touch: writing(false) } }],
+  [true, 'the local cache is not accepting writes', { other: seen(east), rest: { touch: writing(false) } }],
   [true, 'the separated Region is not responding', { here: east, own: seen(east), other: failed('dark') }],
-  [false, 'the separated Region answers, and so watches itself', { here: east, own: seen(east) }],
-])('after a separation, a Region notes an outage: %s, if %s', (expected, _, facts) => {
+  [false, 'the separated Region responds, and so watches itself', { here: east, own: seen(east) }],
+])('after a separation, a Region records an outage: %s, if %s', (expected, _, facts) => {
   expect(nextOutage(leading({ mine: separated, theirs: separated, ...facts }), now) !== undefined).toBe(expected);
 });
 
@@ -139,20 +139,20 @@ const adopted = ({ seconds = 60, owner = 'reconcile/1', outage = down() }, parts
   );
 
 test.each<[string, isPaged: boolean, Applied]>([
-  ['is news', true, adopted({})],
-  ['is news in an outage that was paged too', true, adopted({ outage: over })],
-  ['is told once', false, adopted({}, knowing({ adoptionNotedAt: ago(30) }))],
-  ['is no news after an hour', false, adopted({ seconds: 3600 })],
-  ['is told by its run', false, adopted({ owner: 'run-1' })],
+  ['is paged', true, adopted({})],
+  ['is paged even in an outage that was already paged', true, adopted({ outage: over })],
+  ['is reported once', false, adopted({}, knowing({ adoptionNotedAt: ago(30) }))],
+  ['is not paged after an hour', false, adopted({ seconds: 3600 })],
+  ['is reported by its run', false, adopted({ owner: 'run-1' })],
 ])('an adoption %s', (_, isPaged, pass) => {
   expect(newAdoption(pass) !== undefined).toBe(isPaged);
 });
 
 test.each<[string, wakes: boolean[], Partial<Observation>, Partial<Applied>]>([
-  ['that somebody changed is told', [false], resolving(old.primary), {}],
-  ['that somebody deleted is told', [false], resolving(undefined), {}],
-  ['that is changed again wakes', [false, true], resolving(old.primary), paged('RecordMoved')],
-  ['that had not followed yet is no news', [], resolving(old.primary, old), {}],
+  ['that someone changed is reported', [false], resolving(old.primary), {}],
+  ['that someone deleted is reported', [false], resolving(undefined), {}],
+  ['that is changed again opens an incident', [false, true], resolving(old.primary), paged('RecordMoved')],
+  ['that had not been updated yet is not paged', [], resolving(old.primary, old), {}],
 ])('a repaired record %s', (_, expected, rest, parts) => {
   const pass = leading({ rest }, { action: { kind: 'settled', parameter: mine }, ...parts });
   expect(movedRecord(pass).map(wakes)).toEqual(expected);
@@ -173,7 +173,7 @@ test('after a paged outage, the second failed change of DNS is paged', () => {
   expect(failedDifference(observation({ rest: journal({ outage: over }) }), error)?.afterMs).toBe(30_000);
 });
 
-test('one view does not page PromotionUndone while the nodes here take writes', () => {
+test('one view does not page PromotionUndone while the nodes here accept writes', () => {
   const pass = leading({ own: seen(east), rest: noted(intent(2, { aheadAt: at(30), publishedAt: at(30) })) });
   const undone = problemsOf(pass, { unsettled: undefined, now: new Date(now) }).filter(
     ({ reason }) => reason === 'PromotionUndone',
@@ -181,7 +181,7 @@ test('one view does not page PromotionUndone while the nodes here take writes', 
   expect(undone.map((problem) => delayOf(problem) > 0)).toEqual([true]);
 });
 
-test('a primary that refuses our login pages about the secret, and not about its nodes', () => {
+test('a primary that rejects our credentials pages about the secret, and not about its nodes', () => {
   const touch = answered(touchAnswer({ local: { reach: 'alive', refusal: 'WRONGPASS', shards: [] } }));
   expect(whileDown(leading({ rest: { touch } }), { outage: down(), now })).toMatchObject({
     page: { todo: saying('Check their secret'), about: ['PrimaryOutOfReach'] },
@@ -197,7 +197,7 @@ test.each<[problem: string | undefined, what: string, parts: Partial<Applied>]>(
   ['NotFollowing', 'another Region was promoted later', { action: copying('eu-central-1'), ...offSince(900) }],
   [undefined, 'it was paged for this promotion', { action: { kind: 'adopt' }, ...offSince(5) }],
   [undefined, 'the change moves no clients', { action: copying(east), ...offSince(900) }],
-])('beside a paged AutomationOff, %s is paged at once if %s', (problem, _, parts) => {
+])('alongside a paged AutomationOff, %s is paged immediately if %s', (problem, _, parts) => {
   const pass = leading({ mine: old, theirs: old, rest: journal({ outage: down() }) }, parts);
   const unsettled = { reason: 'AutomationOff', detail: 'the automation switch is off', afterMs: 0 } as const;
   const due = problemsOf(pass, { unsettled, now: new Date(now) }).filter((each) => delayOf(each) === 0);
@@ -224,9 +224,9 @@ const pausing = (seconds: number) => ({
 const paused = (seconds: number) => leading({ rest: { touch: writing(false) } }, pausing(seconds));
 
 test.each<[rule: string, Applied, Outage, fewerWakes: boolean, expected: object]>([
-  ['names the game day', paused(10), down(), false, { topic: 'held:GameDay', page: { about: ['Game days'] } }],
-  ['wakes nobody with fewerWakes', paused(10), down(), true, { page: { wakes: false } }],
-  ['wakes people if the outage outlasts the pause', paused(-10), quiet(120), true, { wakesAgain: true }],
+  ['mentions the game day', paused(10), down(), false, { topic: 'held:GameDay', page: { about: ['Game days'] } }],
+  ['does not open an incident with fewerWakes', paused(10), down(), true, { page: { wakes: false } }],
+  ['opens an incident if the outage outlasts the pause', paused(-10), quiet(120), true, { wakesAgain: true }],
 ])('the home Region of a game day %s', (_, pass, outage, fewerWakes, expected) => {
   expect(whileDown(pass, { outage, now, fewerWakes })).toMatchObject(expected);
 });
@@ -241,7 +241,7 @@ const declinedAt = (seconds: number | undefined, parts: Partial<Observation> = {
 const afterHours = (...incidents: string[]): Outage => ({ ...quiet(3600, ...incidents), since: at(5000) });
 
 test.each<[isQuiet: boolean, what: string, Applied, fewerWakes: boolean]>([
-  [true, 'only a decline holds the failover', declinedAt(3600), true],
+  [true, 'only a decline blocks the failover', declinedAt(3600), true],
   [false, 'fewerWakes is off', declinedAt(3600), false],
   [false, 'nobody has declined', declinedAt(undefined), true],
   [false, 'no request will follow', declinedAt(3600, { touch: failed('dark') }), true],

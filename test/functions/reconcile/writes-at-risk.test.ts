@@ -36,11 +36,11 @@ const eastWrites = { touch: answered(touchAnswer({ remote: { reach: 'alive', wro
 const saying = (words: string | undefined) => words && expect.stringContaining(words);
 
 test.each<[what: string, Facts, words: string | undefined]>([
-  ['lasts while the cache takes writes', { rest: nodes(['0']) }, 'the cache in us-west-2'],
-  ['names a single shard', { rest: { ...nodes(['b']), member: answered(twoShards) } }, 'shard b in'],
+  ['lasts while the cache accepts writes', { rest: nodes(['0']) }, 'the cache in us-west-2'],
+  ['identifies a single shard', { rest: { ...nodes(['b']), member: answered(twoShards) } }, 'shard b in'],
   ['lasts while the nodes cannot be read', { rest: { touch: failed('unknown') } }, 'as before'],
   ['lasts while the API cannot be read', { own: failed('dark'), rest: { member: failed('dark') } }, 'as before'],
-  ['ends once the nodes refuse a write', { rest: nodes([], true) }, undefined],
+  ['ends once the nodes reject a write', { rest: nodes([], true) }, undefined],
   ['ends once they are replicas', { rest: eastWrites }, undefined],
   ['ends if the Region is the primary again', { own: seen(west) }, undefined],
   ['ends with a separation', { rest: { member: answered(aloneView(west)) } }, undefined],
@@ -62,7 +62,7 @@ test('gdf shows NotDemoted before its page, and its shard is not paged a second 
   expect([due, openProblems(standing), obstaclesIn({ standing })]).toMatchObject([[], shown, shown]);
 });
 
-/** us-west-2 is the published primary during a change, and us-east-1 is dark. */
+/** us-west-2 is the published primary during a change, and us-east-1 is unreachable. */
 const alone = (rest: Partial<Observation> = {}): Facts => ({
   own: answered(groupView(west, 'modifying')),
   other: failed('dark'),
@@ -77,15 +77,15 @@ const switching = (parts: Partial<Intent>, rest: Partial<Observation> = eastWrit
 const outage = { since: at, told: [{ topic: 'over', at }], replaced: east, revision: 1 };
 
 test.each<[what: string, Facts, words: string | undefined]>([
-  ['is found if a secondary is dark during a change', alone(), 'cannot reach us-east-1'],
+  ['is found if a secondary is unreachable during a change', alone(), 'cannot reach us-east-1'],
   ['is found in a failback', alone(noted(intent(2, { publishedAt: instant(ago(200)) }))), 'cannot reach'],
-  ['is not found while the own promotion settles', alone(noted(intent(2))), undefined],
+  ['is not found while the local promotion settles', alone(noted(intent(2))), undefined],
   ['is not found for a Region that is still lost', alone({ incident: { datastore: 'sessions', outage } }), undefined],
   ['is not found if the successor is known', alone({ recordEpoch: answered({ counter: 3, region: east }) }), undefined],
   ['is not found while the primary is not accepting writes', alone({ touch: writing(false) }), undefined],
-  ['is not found while all Regions answer', { ...alone(), other: seen(west) }, undefined],
+  ['is not found while all Regions respond', { ...alone(), other: seen(west) }, undefined],
   ['is found if the pause of a switchover has ended', switching({}), 'us-east-1 is accepting writes again'],
-  ['is not found while that pause holds', switching({}, {}), undefined],
+  ['is not found while that pause lasts', switching({}, {}), undefined],
   ['is not found by a write from before the call', switching({ calledAt: instant(now) }), undefined],
   ['is not found if no pause was wanted', switching({ fence: undefined }), undefined],
 ])('PromotionPending %s', (_, facts, words) => {
@@ -93,7 +93,7 @@ test.each<[what: string, Facts, words: string | undefined]>([
 });
 
 test.each<[lasts: boolean, what: string, Facts]>([
-  [true, 'the secondary answers again', { other: seen(west) }],
+  [true, 'the secondary responds again', { other: seen(west) }],
   [true, 'the API cannot be read', { own: failed('unknown') }],
   [false, 'the change has ended', { own: seen(west) }],
   [false, 'the primary has moved', { own: answered(groupView(east, 'modifying')) }],
@@ -101,7 +101,7 @@ test.each<[lasts: boolean, what: string, Facts]>([
   expect(promotionPending(pass({ ...alone(), ...facts }, paged('PromotionPending'))) !== undefined).toBe(lasts);
 });
 
-test('a standby that is unfit while it copies everything anew is not paged a second time', () => {
+test('a standby that is ineligible during a full resync is not paged a second time', () => {
   const planned = pass({ rest: eastWrites });
   const obstacles = ['ReplicationStopped', 'StandbyUnfit'].map((reason) => ({ reason, detail: 'd' }));
   const found = problemsOf(

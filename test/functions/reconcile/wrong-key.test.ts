@@ -35,19 +35,19 @@ test.each<[string, boolean, Facts]>([
 
 const high = { counter: 40, region: west };
 
-test.each([inEast, inWest])('$here warns of the writes to a separated cluster that only the key names', (facts) => {
+test.each([inEast, inWest])('$here warns about writes to a separated cluster that only the key points to', (facts) => {
   const { reason, todo = '' } = keyOfSeparated(observation(facts), { epoch: high }) ?? {};
   expect([reason, statementsIn(todo)]).toEqual(['PrimaryNotAnnounced', [{ code: 'StrayWrites' }]]);
 });
 
 test.each<[string, Facts, typeof high | undefined]>([
   ['is missing', inWest, undefined],
-  ['names the published Region', inWest, { ...high, region: east }],
+  ['points to the published Region', inWest, { ...high, region: east }],
   ['is older than the published epoch', { ...inWest, theirs: recordOf(east, 41) }, high],
-  ['names a cluster that is published as separated', { ...inWest, mine: separated }, high],
-  ['names a secondary', { here: east }, high],
-  ['names this secondary', { here: west }, high],
-  ['names a Region that never was a member', inEast, { ...high, region: outside }],
+  ['points to a cluster that is published as separated', { ...inWest, mine: separated }, high],
+  ['points to a secondary', { here: east }, high],
+  ['points to this secondary', { here: west }, high],
+  ['points to a Region that was never a member', inEast, { ...high, region: outside }],
   ['cannot be compared with the members', { ...inEast, own: failed('dark') }, high],
   ['cannot be compared with a parameter', { ...inWest, mine: 'none', theirs: 'none' }, high],
 ])('nobody is warned of stray writes if the key %s', (_what, facts, epoch) => {

@@ -4,7 +4,7 @@ import { Redis } from 'ioredis';
 import { findRedisServer } from '../../../sandbox/redis/server.ts';
 import { freePort } from '../../../sandbox/world/datastores.ts';
 
-/** A real server in memory, with any of its directives. */
+/** Starts a real in-memory server with the given directives. */
 export const aServer = async (...directives: string[]) => {
   const port = await freePort();
   const program = findRedisServer() ?? 'redis-server';
@@ -20,7 +20,7 @@ export const aServer = async (...directives: string[]) => {
     '--repl-diskless-load',
     'swapdb',
   ];
-  // The default port of the cluster bus is 10,000 higher, where an outgoing connection may hold it.
+  // The default cluster bus port is 10,000 higher, and an outgoing connection may be using it.
   const busPort = await freePort();
   const bus = directives.includes('--cluster-enabled') ? ['--cluster-port', `${busPort}`] : [];
   const child = spawn(program, [...usual, ...bus, ...directives]);
@@ -36,9 +36,9 @@ export const aServer = async (...directives: string[]) => {
   client.on('error', () => {});
   return {
     port,
-    /** In cluster mode, other nodes meet this one on that port. */
+    /** In cluster mode, other nodes connect to this node on that port. */
     busPort,
-    /** A client without credentials, with which the test looks at the server. */
+    /** A client without credentials, which the test uses to inspect the server. */
     client,
     pause: () => child.kill('SIGSTOP'),
     stop: async () => {

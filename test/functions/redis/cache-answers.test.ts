@@ -26,7 +26,7 @@ test.each([
   ['ERR max number of clients reached', 'MAXCLIENTS'],
   ["ERR unknown command 'info', with args beginning with: 'replication' ", 'UNKNOWNCOMMAND'],
   ['something odd', 'ERR'],
-])('a server that replies "%s" is alive, and refused with %s', (message, refusal) => {
+])('a server that replies "%s" is alive, with the error code %s', (message, refusal) => {
   expect(cacheFailureOf(reply(message))).toMatchObject({ reach: 'alive', refusal });
 });
 
@@ -45,9 +45,9 @@ test.each([
 test.each<[reach: string, what: string, error: unknown]>([
   ['unreachable', 'no connection', coded('ECONNREFUSED')],
   ['unreachable', 'a bad certificate', coded('CERT_HAS_EXPIRED')],
-  ['unreachable', 'no answer in time', { name: 'TimeoutError' }],
+  ['unreachable', 'no response in time', { name: 'TimeoutError' }],
   ['unreachable', 'a connection that ended', new Error('Connection is closed.')],
-  ['unreachable', 'no address answers', new AggregateError([coded('ECONNREFUSED'), coded('ETIMEDOUT')])],
+  ['unreachable', 'no address responds', new AggregateError([coded('ECONNREFUSED'), coded('ETIMEDOUT')])],
   ['unknown', 'one address failed for another reason', new AggregateError([coded('ECONNREFUSED'), coded('EMFILE')])],
   ['unknown', 'garbage', new Error('Protocol error, got "H" as reply type byte. Please report this.')],
   ['unknown', 'a fault of our own', coded('EMFILE')],
@@ -101,7 +101,7 @@ test('ROLE gives the role, but no replication offset', () => {
 });
 
 test('the slot of a hash tag is the one that Redis computes', () => {
-  // One is the reference value of the cluster specification, the other an answer of CLUSTER KEYSLOT.
+  // One value is the reference value from the cluster specification, and the other is a CLUSTER KEYSLOT reply.
   expect([slotOf('123456789'), slotOf('foo')]).toEqual([12_739, 12_182]);
 });
 
@@ -120,27 +120,27 @@ const seen = (...shards: Partial<ShardReading>[]) =>
 const local = (parts: TouchAnswer['local']) => answered(touchAnswer({ local: parts }));
 const mute = { heartbeat: undefined };
 
-// A look that cannot show an outage must not count as a look. Otherwise an outage would be held, and nobody would be
-// told.
+// A check that cannot detect an outage must not count as a check. Otherwise, a run would be held during an outage and
+// no one would be notified.
 test.each<[role: ProbeMemory['role'], why: RegExp | undefined, what: string, touch: Parameters<typeof blindness>[1]]>([
   ['SECONDARY', undefined, 'every shard shows heartbeat and offset', seen({}, { shard: '1' })],
   ['SECONDARY', /^shard 1 .*NOPERM/, 'one has no heartbeat', seen({}, { shard: '1', ...mute, refusal: 'NOPERM' })],
   ['SECONDARY', /^shard 0 /, 'one does not report an offset', seen({ offset: undefined })],
   ['SECONDARY', /it was unknown/, 'TouchCache fails', failed('unknown')],
-  ['SECONDARY', /address/, 'its own cache has no address', local(undefined)],
+  ['SECONDARY', /address/, 'the local cache has no address', local(undefined)],
   ['SECONDARY', /too late/, 'its cache fails unclearly', local({ reach: 'unknown', detail: 'too late', shards: [] })],
   ['SECONDARY', undefined, 'its cache is down, which Reconcile pages', local({ reach: 'unreachable', shards: [] })],
-  ['SECONDARY', /alive/, 'no shard answers', local({ reach: 'alive', shards: [] })],
-  ['PRIMARY', undefined, 'every shard takes a heartbeat', seen({ ...mute, offset: undefined, beat: true })],
+  ['SECONDARY', /alive/, 'no shard responds', local({ reach: 'alive', shards: [] })],
+  ['PRIMARY', undefined, 'every shard accepts a heartbeat', seen({ ...mute, offset: undefined, beat: true })],
   [
     'PRIMARY',
     /^shard 1 .*NOPERM/,
-    'one takes none',
+    'one does not accept it',
     seen({ beat: true }, { shard: '1', beat: false, refusal: 'NOPERM' }),
   ],
   ['PRIMARY', undefined, 'one is full, which Reconcile pages', seen({ beat: false, refusal: 'OOM' })],
   ['unknown', /role/, 'it does not know its role', seen({ beat: true })],
-])('as %s, the reason why a look is blind is %s: %s', (role, why, _, touch) => {
+])('as %s, the reason why a check is blind is %s: %s', (role, why, _, touch) => {
   expect(blindness(role, touch)).toEqual(why ? expect.stringMatching(why) : undefined);
 });
 
@@ -149,7 +149,7 @@ const secured = { access: { tls: true, auth: 'none' as const, ca: 'PEM' }, crede
 const member = memberView(west, 'SECONDARY');
 const cluster = { ...member, cluster: true, configuration: 'cfg.example.com' };
 
-test('the local cache is reached at the endpoint from ElastiCache, with the login of this Region', () => {
+test("the local cache is reached at the endpoint from ElastiCache, with this Region's credentials", () => {
   const host = endpointOf(west);
   expect(localTarget(member, plain)).toEqual({ host, port: 6379, tls: false, cluster: false });
   expect(localTarget(member, secured)).toMatchObject({ host, tls: true, ca: 'PEM', credentials: { password: 'p' } });
@@ -157,7 +157,7 @@ test('the local cache is reached at the endpoint from ElastiCache, with the logi
   expect(localTarget({ ...cluster, configuration: undefined }, plain)).toBeUndefined();
 });
 
-test('the published primary is reached at the endpoint that clients use, with the TLS of the configuration', () => {
+test('the published primary is reached at the endpoint that clients use, with the configured TLS setting', () => {
   const record = asReported(recordOf(west, 1, { port: 6380, tls: false }));
   const configuration = 'cfg.example.com';
   expect(publishedTarget(record, plain)).toEqual({ host: endpointOf(west), port: 6380, tls: false, cluster: false });
@@ -169,8 +169,8 @@ test('the published primary is reached at the endpoint that clients use, with th
 test.each([
   ['another host', { primary: 'cache.example.org' }],
   ['another port', { port: 22 }],
-  ['a foreign configuration endpoint beside the right primary', { configuration: 'cache.example.org' }],
-])('a record with %s gets no connection', (_, change) => {
+  ['a foreign configuration endpoint alongside the right primary', { configuration: 'cache.example.org' }],
+])('no connection is made for a record with %s', (_, change) => {
   const record = checkedAgainst({ ...recordOf(west, 1), ...change }, { outcome: 'answered', value: member });
   expect(record.doubt).toContain('which is not the cluster in us-west-2');
   expect(publishedTarget(record, secured)).toBeUndefined();

@@ -12,7 +12,7 @@ import { aServer } from './a-server.ts';
 import { countOn, storeKeys } from './expiring-keys.ts';
 
 const [expiring, lasting] = [10_000, 500];
-/** The share of all keys by which the bound may be too low, as docs/measurements.md says. */
+/** The fraction of all keys by which the bound may be too low, according to docs/measurements.md. */
 const tolerance = 0.05;
 const ageMs = 16_000;
 
@@ -20,7 +20,7 @@ test.concurrent.each<[string, ttlOf: (index: number) => number]>([
   ['one time to live', () => 8000],
   ['times that are spread evenly', (index) => 6000 + (index % 100) * 140],
   ['some keys that just outlive the backup', (index) => (index % 5 < 2 ? 19_000 : 6000)],
-])('a real server loads no more keys than the dry run has said: %s', async (_, ttlOf) => {
+])('a real server loads no more keys than the dry run predicted: %s', async (_, ttlOf) => {
   const dir = mkdtempSync(path.join(tmpdir(), 'expired-backup-'));
   try {
     const manifest = await backUp(dir, ttlOf);

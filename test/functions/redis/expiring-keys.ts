@@ -9,7 +9,7 @@ export type Server = Awaited<ReturnType<typeof aServer>>;
 interface Keys {
   readonly count: number;
   readonly first?: number;
-  /** In milliseconds, by the number of the key. */
+  /** The TTL in milliseconds, by key number. */
   readonly ttlOf: (index: number) => number;
 }
 
@@ -21,7 +21,7 @@ export const storeKeys = async ({ client }: Server, { count, first = 0, ttlOf }:
   return expiries;
 };
 
-/** What the manifest of a backup would say now. */
+/** Returns the counts that a backup manifest would record now. */
 export const countOn = async ({ client }: Server): Promise<Contents> => {
   const node: CacheConnection = { call: (command, ...args) => client.call(command, ...args), close: () => {} };
   const task = { beat: false, canary: false, count: true, token: 'token', now: () => new Date() };

@@ -12,12 +12,12 @@ test.each([
   ['that is scaled to zero, but still has a task', aService({ desired: 0, tasks: 1 }), 'called'],
   ['that wants tasks, but has none', aService({ tasks: 0 }), 'called'],
   ['without tasks', aService({ desired: 0, tasks: 0 }), 'follows'],
-  ['that somebody has deployed since the change', aService({ deployments: [deployed(-9), deployed(0)] }), 'rolling'],
+  ['that someone has deployed since the change', aService({ deployments: [deployed(-9), deployed(0)] }), 'rolling'],
 ])('a due service %s becomes %s', (_, view, state) =>
   expect(begun(aRestart({ state: 'due' }), { view, now })).toMatchObject({ state, at: at(5) }),
 );
 
-test('a call that ECS has taken ends an earlier refusal', () =>
+test('a call that ECS accepts clears an earlier rejection', () =>
   expect(answered(called, { result: answer('ecs-svc/1'), now })).toEqual(
     aRestart({ deployment: 'ecs-svc/1', at: at(5) }),
   ));
@@ -32,7 +32,7 @@ test.each([
   ),
 );
 
-test('a call without an answer is looked into after 45 s', () => {
+test('a call without a response is verified after 45 s', () => {
   expect([44.999, 45].map((second) => isUnsettled(called, after(second)))).toEqual([false, true]);
   expect(isUnsettled(aRestart(), after(45))).toBe(false);
 });
@@ -41,6 +41,6 @@ test.each([
   [answer(true), 'rolling'],
   [answer(false), 'due'],
   [noAnswer, 'called'],
-])('such a call is repeated only if ECS lists no deployment: %j makes it %s', (found, state) =>
+])('a call without a response is repeated only if ECS does not list a deployment: %j makes it %s', (found, state) =>
   expect(settled(called, { found, now }).state).toBe(state),
 );

@@ -6,7 +6,10 @@ import { after, aNote, aRestart, at, web } from './fixtures.ts';
 
 const shared = { ...web, caches: ['sessions', 'carts', 'constructor'] } as const;
 
-/** The note after these sightings. Each is the second at which a host was written and seen, its cache, and the host. */
+/**
+ * Returns the record after these observations. Each has the second at which a host was written and observed, its cache,
+ * and the host.
+ */
 const seen = (service: ListedService, sightings: readonly [number, string, string][], from?: RestartNote) =>
   sightings.reduce(
     (note, [second, cache, address]) =>
@@ -25,13 +28,13 @@ const seen = (service: ListedService, sightings: readonly [number, string, strin
 const restartIn = (note: RestartNote) => note.services['production/web']?.restart;
 
 test.each<[string, RestartNote]>([
-  ['the first sight of a host', seen(web, [[0, 'sessions', 'a']], aNote())],
-  ['the first sight for a cache called constructor', seen(shared, [[0, 'constructor', 'a']], aNote())],
+  ['the first observation of a host', seen(web, [[0, 'sessions', 'a']], aNote())],
+  ['the first observation for a cache called constructor', seen(shared, [[0, 'constructor', 'a']], aNote())],
   ['the same host, written again', seen(web, [[0, 'sessions', 'a']])],
-  ['a reading that is older than the note', seen(web, [[-99, 'sessions', 'b']])],
+  ['a reading that is older than the record', seen(web, [[-99, 'sessions', 'b']])],
 ])('%s restarts nothing', (_, note) => expect(note).toMatchObject({ services: {}, untold: [] }));
 
-test('another host makes only the services of its cache due, at once', () => {
+test('a new host immediately makes the services of its cache due, and no others', () => {
   const other = { cluster: 'production', service: 'shop', caches: ['carts'] } as const;
   const hosts = { sessions: { address: 'b', changedAt: at(0), publishedAt: at(0) } };
   const note = withHosts(seen(web, []), { services: [web, other], hosts, now: after(1) });
@@ -39,7 +42,7 @@ test('another host makes only the services of its cache due, at once', () => {
   expect(note.services).toEqual({ 'production/web': { restart: aRestart({ state: 'due', at: at(1) }), earlier: [] } });
 });
 
-test('a service with several caches gathers changes for 32 s from the first, and no longer once all have changed', () => {
+test('a service with several caches collects changes for 32 s after the first, or until all have changed', () => {
   const two = seen(shared, [
     [0, 'sessions', 'b'],
     [30, 'carts', 'b'],
@@ -49,7 +52,7 @@ test('a service with several caches gathers changes for 32 s from the first, and
   expect(restartIn(seen(shared, [[31, 'constructor', 'b']], two))).toMatchObject({ changedAt: at(31), at: at(31) });
 });
 
-test('a change after that time is a restart of its own, which gathers anew', () => {
+test('a change after that window triggers a separate restart, which starts a new window', () => {
   const note = seen(shared, [
     [0, 'sessions', 'b'],
     [10, 'carts', 'b'],
@@ -69,21 +72,21 @@ test('the three restarts before the last one are kept', () => {
 const standing = { carts: [{ reason: 'RestartStuck (production/shop)', lastSeenAt: at(0), pagedAt: at(0) }] };
 const stored = { ...seen(shared, [[0, 'carts', 'b']]), standing };
 
-test('the hosts from before the setting was last turned on prove no change, but open incidents are remembered', () => {
+test('hosts from before the setting was last turned on do not indicate a change, but open incidents are kept', () => {
   expect(noteFor(stored, { installation: 'second', services: [shared] })).toEqual(
     aNote({ installation: 'second', standing }),
   );
   expect(noteFor(undefined, { installation: 'first', services: [shared] })).toEqual(aNote());
 });
 
-test('what is no longer listed is forgotten', () => {
+test('services and caches that are no longer listed are forgotten', () => {
   const note = noteFor(stored, { installation: 'first', services: [{ ...web, service: 'api' }] });
   expect(note).toEqual(
     aNote({ hosts: { sessions: { address: 'a', changedAt: at(-99), publishedAt: at(-99) } }, standing }),
   );
 });
 
-test('a host that was away in between is a change, but only for the first pass that sees it', () => {
+test('a host that changed and changed back counts as a change, but only in the first pass that detects it', () => {
   const back = (second: number) => ({
     sessions: { address: 'a', changedAt: at(second), publishedAt: at(second), awayUntil: at(1) },
   });

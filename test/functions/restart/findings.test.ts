@@ -17,21 +17,21 @@ test.each<[string, Partial<Inspection>]>([
   ['reads the host by name', {}],
   ['reads the host by its ARN', container({ reads: [arn('us-west-2')] })],
   ['reads the host of cluster mode', { ...reading('configuration'), ...serverless }],
-  ['reads only the host of the readers', reading('reader')],
+  ['reads only the reader host', reading('reader')],
   ['reads the URL', reading('url')],
   ['reads the address of a serverless cache', { ...reading('address'), ...serverless }],
   ['reads a host before any is published', { publications: [aPublication({ host: undefined })] }],
   [
-    'has a fixed host of another cache',
+    'has a hard-coded host for another cache',
     container({ fixedHosts: [{ host: hostOf('usw2').replace('sessions', 'carts') }] }),
   ],
   [
-    'has gone back from a release that failed',
+    'has rolled back from a failed release',
     service({ deployments: failing.map((each) => ({ ...each, isPrimary: !each.isPrimary })) }),
   ],
   ['was scaled to zero after a release that failed', service({ desired: 0, deployments: failing })],
   ['reads the whole endpoint', container({ reads: ['/failover/sessions/endpoint'] })],
-  ['has a digest beside the tag latest', container({ image: 'web:latest@sha256:0a' })],
+  ['has a digest alongside the tag latest', container({ image: 'web:latest@sha256:0a' })],
   ['can stop one of two tasks', service({ minimumHealthyPercent: 50, maximumPercent: 100 })],
   ['can start a third task', service({ maximumPercent: 150 })],
   ['has no tasks', service({ desired: 0, maximumPercent: 100 })],
@@ -77,7 +77,7 @@ test.each<[RegExp, Partial<Inspection>]>([
   [/^RestartRisky.*alarms errors/, service({ rollbackAlarms: ['errors'] })],
 ])('%s', (words, parts) => expect(found(parts)).toEqual([expect.stringMatching(words)]));
 
-test('a parameter that the cache does not publish does not count, and the remedy names only those that it has', () =>
+test('a parameter that the cache does not publish does not count, and the remedy mentions only those that it has', () =>
   expect(found({ ...reading('primary'), ...serverless })).toEqual([
     expect.stringMatching(/^RestartWouldFail.*add \/failover\/sessions\/configuration or \/failover\/sessions\/url to/),
     expect.stringMatching(/^RestartRisky.*reads \/failover\/sessions\/primary/),
@@ -87,13 +87,13 @@ test.each([
   ['RestartWouldFail', ['url']],
   ['RestartWouldFail', ['address']],
   ['RestartRisky', ['url', 'primary']],
-])('%s: nobody is told to replace a parameter that is only not written yet, in %j', (reason, members) =>
+])('%s: replacing a parameter that has not been written yet is never advised, in %j', (reason, members) =>
   expect(found({ ...reading(...members), publications: [aPublication({}, ['primary', 'reader'])] })).toEqual([
     expect.stringMatching(`^${reason}.*reads /failover/sessions/${members[0]}, which us-west-2 has not written yet`),
   ]),
 );
 
-test('with an IAM login, a service needs the id and the Region of the cluster too', () => {
+test("with IAM authentication, a service also needs the cluster's id and Region", () => {
   const iam = { publications: [aPublication({ hasIamLogin: true })] };
   expect(found({ ...reading('primary', 'region'), ...iam })).toEqual([
     expect.stringMatching(/^RestartRisky.*does not read \/failover\/sessions\/cluster-id:/),

@@ -7,16 +7,16 @@ const times = <T>(count: number, make: (index: number) => T): T[] => Array.from(
 const findings = (count: number, reason = 'RestartWouldFail') =>
   times(count, (index) => ({ reason, detail: String(index).padEnd(250, '.') }));
 
-/** The most services that a Region can have, and one that was not checked yet. */
+/** The maximum number of services in a Region, plus one that has not been checked yet. */
 const noteOf = (service: ServiceNote): RestartNote =>
   aNote({ services: { ...Object.fromEntries(times(99, (index) => [`production/s${index}`, service])), new: {} } });
 
-test('a note that fits loses nothing', () => {
+test('a record that fits loses nothing', () => {
   const note = noteOf({ findings: findings(5), restart: aRestart(), earlier: times(3, () => aRestart()) });
   expect(fitted(note)).toEqual(note);
 });
 
-test('a note that is too large keeps a finding of each reason, and counts the others', () => {
+test('a record that is too large keeps a finding of each reason, and counts the others', () => {
   const kept = { restart: aRestart(), earlier: [aRestart()] };
   const note = fitted(noteOf({ ...kept, findings: [...findings(20), ...findings(2, 'RestartRisky')] }));
   const count = { reason: 'RestartWouldFail', detail: expect.stringMatching(/^production\/s0 has 19 more problems/) };

@@ -41,7 +41,7 @@ export const deployed = (seconds: number, parts: Partial<DeploymentView> = {}): 
   ...parts,
 });
 
-/** A sound service, whose deployment is older than the change. */
+/** A healthy service whose deployment predates the change. */
 export const aService = (parts: Partial<ServiceView> = {}): ServiceView => ({
   desired: 2,
   tasks: 2,

@@ -35,8 +35,8 @@ test.each<[string, Partial<Inspection>, string]>([
     { publications: [aPublication({}, ['configuration'])] },
     'HostNotRead',
   ],
-  ['has the new host written out', fixed('usw2'), 'follows'],
-  ['has its local replica beside the parameter', fixed('use1', ['/failover/sessions/url']), 'follows'],
+  ['has the new host hard-coded', fixed('usw2'), 'follows'],
+  ['has its local replica alongside the parameter', fixed('use1', ['/failover/sessions/url']), 'follows'],
   ['does not read another cache, which has not moved', both, 'follows'],
   ['cannot be read', { read: noAnswer, definition: undefined }, 'follows'],
 ])('after a move, a service that %s', (_, parts, verdict) => expect(verdictOf(parts)).toBe(verdict));
@@ -52,7 +52,7 @@ test('a deployment keeps its first date, and is forgotten once ECS no longer sho
   expect(inspected({ deployments }, anInspection(renewed)).deployments).toEqual({ old: at(-3600) });
 });
 
-test('the note says that a service has no tasks or another host, for as long as that is so or cannot be read', () => {
+test('the record shows that a service has no tasks or a different host for as long as that is true or cannot be read', () => {
   const idle = { read: answer(aService({ desired: 0, tasks: 0 })) };
   const noted = inspected(undefined, anInspection({ ...idle, ...fixed('use1') }));
   const found = { isIdle: true, otherHost: `REDIS_URL of its container web has the hard-coded host ${hostOf('use1')}` };

@@ -47,7 +47,7 @@ test('the findings of a service share one page, which a stuck restart mutes', ()
   ]);
 });
 
-test('a service that was listed after the change does not hold back the page that the others follow', () =>
+test('a service that was listed after the change does not delay the page about the other services', () =>
   expect(isSettled(subjectOf('sessions', { restart: aRestart({ state: 'follows' }) }))).toBe(true));
 
 const followed = { restart: aRestart({ state: 'follows' }) };
@@ -70,14 +70,14 @@ test.each<[ServiceNote, RegExp]>([
   expect(followBody(noted)).toMatch(words),
 );
 
-test('the page about the end of a problem or a rollout names the problem that another service still has', () => {
+test("the page about a resolved problem or a finished rollout mentions another service's open problem", () => {
   const subject = subjectOf('sessions', followed);
   const open = ['RestartWouldFail (production/new)'];
   for (const page of [overPage(subject, ['RestartWouldFail (production/web)'], open), followPage(subject, [], open)])
     expect(messageOf(page).body).toContain('Still open: RestartWouldFail (production/new).');
 });
 
-test('both pages of a rollout name the path that the configuration lacks', () => {
+test('both rollout pages mention the network path that is missing from the configuration', () => {
   const path =
     /Applications in us-west-2 can use a cluster in us-east-1 only if .* does not declare one \(reachesOthers\)/;
   const subject = { ...subjectOf('sessions', stuckBy('sessions')), noPathTo: east };

@@ -43,7 +43,7 @@ test('a stuck rollout stays rolling, with its progress and the reason of ECS', (
     stuck: { detail: 'the deployment has failed (tasks failed)' },
   }));
 
-test('a service that does not read the host never follows, however well its rollout ends', () =>
+test('a service that does not read the host never counts as following, even if its rollout succeeds', () =>
   expect(verdictOf(look([deployed(0)], 60, ['sessions']))).toBe('HostNotRead'));
 
 const draining = aService({ desired: 0, tasks: 0, deployments: [deployed(0), old] });
@@ -60,7 +60,7 @@ test.each([
   expect(verdictOf(judged(restart, { read, unread: [], now: after(second) }))).toBe(verdict),
 );
 
-test('a stuck service follows once people have deployed it', () => {
+test('a stuck service follows once an operator has deployed it', () => {
   const read = answer(aService({ deployments: [deployed(1000)] }));
   expect(judged(stuck, { read, unread: [], now: after(1200) })).toEqual(aRestart({ state: 'follows', at: at(1200) }));
 });
@@ -78,15 +78,15 @@ test('a deployment that repairs a stuck restart gets 15 minutes of its own', () 
   ]);
 });
 
-test('a release during the rollout does not put off the page', () =>
+test('a release during the rollout does not delay the page', () =>
   expect(verdictOf(again(aRestart(), [deployed(800, going), old], 900, []))).toBe('Stalled'));
 
-test('a stalled rollout names a hook that waits for a person', () => {
+test('a stalled rollout mentions a hook that waits for a person', () => {
   const read = answer(aService({ hasPauseHook: true, deployments: [deployed(0, going), old] }));
   expect(judged(aRestart(), { read, unread: [], now: after(900) }).stuck?.detail).toContain('PAUSE hook');
 });
 
-test('no service follows while its task definition cannot be read, and what is known stays', () => {
+test('no service counts as following while its task definition is unreadable, and the known state is kept', () => {
   const verdicts = [aRestart(), stuck].map((each) => verdictOf(again(each, [deployed(0)], 60, undefined)));
   expect(verdicts).toEqual(['rolling', 'RolledBack']);
 });
@@ -102,7 +102,7 @@ test.each([
   expect(judged(followed, { read, unread, now: after(5000) })).toBe(followed),
 );
 
-test('a restart that waits for its call is not judged', () => {
+test('a restart that waits for its call is not evaluated', () => {
   const due = aRestart({ state: 'due' });
   expect(again(due, [deployed(-9)], 5, ['sessions'])).toBe(due);
 });
@@ -121,7 +121,7 @@ test('a service that loses the host later is stuck, and follows only when no tas
   expect(again(repaired, [deployed(9000)], 9200, [])).toEqual(followed);
 });
 
-test('the rollback of such a release ends it too, also to a deployment that had no tasks at the move', () =>
+test('rolling back such a release also resolves it, even to a deployment that had no tasks at the time of the move', () =>
   expect(again(again(followed, [deployed(5000, going), old], 5060, ['sessions']), [deployed(-3600)], 5200, [])).toEqual(
     followed,
   ));

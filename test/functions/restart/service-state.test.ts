@@ -53,7 +53,7 @@ test('the state of a service without tasks stays, and its findings come with it'
   ]);
 });
 
-test('a fixed host does not hide why a service is stuck', () => {
+test('a hard-coded host does not hide why a service is stuck', () => {
   const restart = aRestart({ stuck: { reason: 'Stalled', detail: 'why' } });
   expect(stateOfService({ restart, otherHost: 'X has it' })).toEqual({ state: 'stuck', detail: 'why' });
 });

@@ -12,7 +12,7 @@ test.each<[FailureKind, string, unknown]>([
   ['dark', 'no connection', coded('ECONNREFUSED')],
   ['dark', 'no name', coded('ENOTFOUND')],
   ['dark', 'no TLS', coded('ERR_TLS_CERT_ALTNAME_INVALID')],
-  ['dark', 'no address answers', new AggregateError([coded('ETIMEDOUT'), coded('ENETUNREACH')])],
+  ['dark', 'no address responds', new AggregateError([coded('ETIMEDOUT'), coded('ENETUNREACH')])],
   ['dark', 'a connection failed inside fetch', new TypeError('failed', { cause: coded('ECONNREFUSED') })],
   ['dark', '500', status(500)],
   ['dark', '599', status(599)],
@@ -24,9 +24,9 @@ test.each<[FailureKind, string, unknown]>([
   ['refused', 'throttled without a status', { name: 'TooManyRequestsException' }],
   ['unknown', 'a 200 that was cut off', { ...status(200), code: 'ECONNRESET' }],
   ['unknown', 'a redirect', status(301)],
-  ['unknown', 'no status of HTTP', status(600)],
-  ['unknown', 'a status that is no number', status('none')],
-  ['unknown', 'metadata that is none', { $metadata: null }],
+  ['unknown', 'no HTTP status', status(600)],
+  ['unknown', 'a status that is not a number', status('none')],
+  ['unknown', 'metadata that is invalid', { $metadata: null }],
   ['unknown', 'no credentials of our own', { name: 'CredentialsProviderError' }],
   ['unknown', 'no file handle of our own', coded('EMFILE')],
   ['unknown', 'one address failed for a reason of our own', new AggregateError([coded('ETIMEDOUT'), coded('EMFILE')])],
@@ -60,7 +60,7 @@ test.each([
     expect(Object(await call(() => Promise.reject(thrown))).code).toBe(code);
 });
 
-test('a successful call returns the answer', async () => {
+test('a successful call returns the response', async () => {
   await expect(attempt(async () => 7)).resolves.toEqual({ outcome: 'answered', value: 7 });
 });
 
@@ -83,16 +83,16 @@ test.each([
   [false, 'TimeoutError'],
   [false, 'ServiceUnavailable'],
   [false, 'States.Timeout'],
-])('ElastiCache refused the call: %s for %s', (expected, name) => {
+])('ElastiCache rejected the call: %s for %s', (expected, name) => {
   expect(isRefusal({ Error: name })).toBe(expected);
 });
 
-test('only the code of a policy that refuses is a denial', () => {
+test('only the code for a policy denial counts as a denial', () => {
   const codes = ['AccessDeniedException', 'AuthorizationError', 'Throttling', undefined];
   expect(codes.map(isDenial)).toEqual([true, true, false, false]);
 });
 
-test('a reply of the cache is a refusal, and a broken connection is none', () => {
+test('an error reply from the cache is a refusal, but a broken connection is not', () => {
   expect(refusalOrThrow({ name: 'ReplyError', message: 'OOM command not allowed' })).toBe('OOM');
   expect(() => refusalOrThrow(coded('ECONNRESET'))).toThrow('any');
 });

@@ -5,7 +5,9 @@ import { messageOf } from '../../support/printed.ts';
 
 const policy = 'arn:aws:organizations::777788889999:policy/o-example/service_control_policy/p-example';
 
-/** A denial as a look keeps it. With a role of IAM Identity Center, its reason begins after the 300th character. */
+/**
+ * Returns a denial as a check stores it. With an IAM Identity Center role, the reason starts after the 300th character.
+ */
 const denied = async (reason: string): Promise<string> => {
   const user =
     'arn:aws:sts::111122223333:assumed-role/AWSReservedSSO_OnCallEngineers_0123456789abcdef/ada.lovelace@example.com';
@@ -44,7 +46,7 @@ test.each([
   expect(pageWith(detail).split('\n')[1]).toContain(`Access is denied: ${named}`);
 });
 
-test('a permission that is only missing leaves the advice of a page as it is', async () => {
+test("a permission that is merely missing does not change a page's advice", async () => {
   const detail = await denied('because no identity-based policy allows the ssm:PutParameter action');
   expect(pageWith(detail).split('\n')[1]).toBe('Deploy again.');
 });

@@ -5,10 +5,10 @@ test.each([
   [new Error('read ECONNRESET'), /^the connection was reset$/],
   [new Error('connect ECONNREFUSED 127.0.0.1:1'), /127\.0\.0\.1:1/],
   ['no Error', /^no Error$/],
-])('what was thrown is put into words: %s', (thrown, words) => {
+])('a thrown value is described: %s', (thrown, words) => {
   expect(describeError(thrown)).toMatch(words);
 });
 
-test('a timeout of Step Functions keeps its name, for searching', () => {
+test('a Step Functions timeout keeps its name, so that it can be searched for', () => {
   expect(describeCaught({ Error: 'States.Timeout' })).toContain('States.Timeout');
 });

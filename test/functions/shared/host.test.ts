@@ -12,7 +12,7 @@ test.each([
   `{"host":"${host}"}`,
   `${host}:6379,${host}:6380,ssl=true`,
   `--redis-host=${host}`,
-])('the host is found in %s, and nothing else of the text', (text) => {
+])('only the host is extracted from %s', (text) => {
   expect(hostsIn(text, isOfCache)).toEqual([host]);
 });
 

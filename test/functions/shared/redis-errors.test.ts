@@ -7,10 +7,10 @@ test.each<[stops: boolean, failure: Omit<CacheFailure, 'detail'>]>([
   [true, { reach: 'alive', refusal: 'OOM' }],
   [false, { reach: 'alive', refusal: 'READONLY' }],
   [false, { reach: 'unknown' }],
-])('a failed write shows that its shard takes none: %s, for %j', (stops, failure) => {
+])('a failed write shows that its shard does not accept writes: %s, for %j', (stops, failure) => {
   expect(stopsWrites({ ...failure, detail: 'd' })).toBe(stops);
 });
 
-test('a write of which nothing is known got no answer', () => {
+test('a write with an unknown result is described as having no response', () => {
   expect(whyFailed(undefined)).toBe('no response');
 });

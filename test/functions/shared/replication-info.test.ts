@@ -5,6 +5,6 @@ test.each([
   [undefined, 1],
   [true, 60],
   [true, -1],
-])('a primary is silent: %s, if its replica last heard it %i s ago', (silent, seconds) => {
+])('a primary is unresponsive: %s, if its replica last heard from it %i s ago', (silent, seconds) => {
   expect(replicationOfInfo(`role:slave\r\nmaster_last_io_seconds_ago:${seconds}`).silent).toBe(silent);
 });

@@ -17,10 +17,10 @@ test.each([
   failedCluster({ region: 'us-west-2', replicationGroupId: 'c' }, 'create-failed'),
   `${awsText(deletionOf({ region: 'us-west-2', id: 'c', kind: undefined }))} Then ${awsText(deletionOf({ region: 'us-west-2', id: 'd', kind: undefined }))}`,
   'aws elasticache wait replication-group-deleted --region us-west-2',
-])('each command of the AWS CLI gets the options of gdf: %s', (text) => {
+])('each AWS CLI command gets the options that were passed to gdf: %s', (text) => {
   expect(print(inTerminal, storedAdvice(text))).toBe(text.replaceAll('aws ', 'aws --profile ops '));
 });
 
-test('a sentence about gdf is no command', () => {
+test('a sentence about gdf is not a command', () => {
   expect(storedAdvice('Cause: gdf could not read it.')).toBe('Cause: gdf could not read it.');
 });

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { readWhileThrottled } from '../../../functions/shared/while-throttled.ts';
 
-test('a read that stays throttled is repeated for four seconds, and then returns its failure', async () => {
+test('a read that stays throttled is retried for four seconds, and then returns its failure', async () => {
   let seconds = 0;
   const clock = { now: () => new Date(seconds * 1000), sleep: async () => void seconds++ };
   const throttled = { outcome: 'refused', code: 'ThrottlingException', detail: 'slow down' } as const;

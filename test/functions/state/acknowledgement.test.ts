@@ -46,7 +46,7 @@ test.each<[what: string, known: Known]>([
     knowing({ own: { ...right, promotedAt: promotedAt.replace('T11:50:00.000Z', 'T12:50:00.000+01:00') } }),
   ],
   ['from before a switchover', knowing({ own: right }, publishing(recordOf(west, 5, { promotedAt })))],
-  ['in another Region, beside an invalid one here', knowing({ own: 'yes', other: right })],
+  ['in another Region, alongside an invalid one here', knowing({ own: 'yes', other: right })],
   ['in a Region that is lost by now', knowing({ other: lost }, { memory })],
 ])('an acknowledgement %s counts, with the name of its author', (_, known) => {
   expect(assessAcknowledgement(known)).toEqual({ by: 'ada' });
@@ -68,16 +68,16 @@ test.each<[what: string, told: RegExp, own: unknown, parts?: Partial<Known>]>([
   ],
   ['while no record is readable', /not been published/, right, publishing()],
   ['without a name', /by: /, { ...right, by: undefined }],
-  ['with the name of nobody', /by: /, { ...right, by: 'YOUR NAME' }],
+  ['with a placeholder as the name', /by: /, { ...right, by: 'YOUR NAME' }],
   ['with an unknown member', /until/, { ...right, until: 'ever' }],
-  ['that is no JSON', /JSON/, 'yes'],
-  ['that is no object', /the value: /, '4'],
+  ['that is not JSON', /JSON/, 'yes'],
+  ['that is not an object', /the value: /, '4'],
   ['that cannot be read', /cannot be read/, lost],
-])('an acknowledgement %s is refused with a reason', (_, told, own, parts = {}) => {
+])('an acknowledgement %s is rejected with a reason', (_, told, own, parts = {}) => {
   expect(assessAcknowledgement(knowing({ own }, parts))).toEqual({ problem: expect.stringMatching(told) });
 });
 
-test('the reason names another Region, and a lost Region is no problem', () => {
+test('the reason mentions another Region, and a lost Region is not a problem', () => {
   expect(assessAcknowledgement(knowing({ other: 'yes' }))).toEqual({
     problem: `in ${east} is invalid: it is not JSON`,
   });
@@ -89,8 +89,8 @@ test.each<[what: string, known: Known, told?: RegExp]>([
   ['without a promotion', knowing({ own: right }, publishing(recordOf(east, 4))), /delete it/],
   ['of an earlier promotion', knowing({ own: right }, publishing(recordOf(east, 6, later)))],
   ['that another Region reports', knowing({ other: 'yes' })],
-  ['beside one that counts', knowing({ own: 'yes', other: right })],
-])('people are told only of a mistaken acknowledgement, tried with one %s', (_, known, told = undefined) => {
+  ['alongside one that counts', knowing({ own: 'yes', other: right })],
+])('only a mistaken acknowledgement is reported, tested with one %s', (_, known, told = undefined) => {
   const problem = mistakenAcknowledgement(known, assessAcknowledgement(known));
   expect(problem).toEqual(told && expect.stringMatching(told));
 });
@@ -98,13 +98,13 @@ test.each<[what: string, known: Known, told?: RegExp]>([
 test.each<[what: string, known: Known, kept: unknown]>([
   ['is remembered', knowing({ own: right, other: right }), remembered],
   ['is kept while that Region is lost', knowing({ other: lost }, { memory }), remembered],
-  ['is forgotten once people delete it', knowing({}, { memory }), []],
+  ['is forgotten once operators delete it', knowing({}, { memory }), []],
   ['is forgotten once it is invalid', knowing({ other: 'yes' }, { memory }), []],
 ])('the acknowledgement of another Region %s', (_, known, kept) => {
   expect(rememberAcknowledgements(known)).toEqual(kept);
 });
 
-test('a parameter acknowledges only the promotion that it names', () => {
+test('a parameter acknowledges only the promotion that it specifies', () => {
   const promotedAt = instant(ago(600));
   const value = JSON.stringify({ epoch: 4, region: east, promotedAt, by: 'ada' });
   const parameters = [{ value, version: 1 }, { value: 'yes', version: 1 }, undefined];

@@ -12,7 +12,7 @@ const inForce = (value: string | object, configured: Word = 'auto') => {
 };
 
 test.each(words.flatMap((configured, most) => words.map((word, asked) => [configured, word, Math.min(most, asked)])))(
-  'with %s configured and the switch at %s, the more careful one applies',
+  'with %s configured and the automation switch at %s, the more restrictive mode applies',
   (configured, word, careful) => {
     const expected = words[Number(careful)];
     expect(inForce(String(word), configured as Word).automation).toBe(expected);
@@ -20,7 +20,7 @@ test.each(words.flatMap((configured, most) => words.map((word, asked) => [config
   },
 );
 
-test('without a switch the configuration applies; an unreadable switch stops automation', () => {
+test('without an automation switch the configuration applies; an unreadable switch stops automation', () => {
   const at = new Date(now);
   expect(automationInForce('auto', { read: answered(undefined), now: at })).toEqual({ automation: 'auto' });
   for (const outcome of ['dark', 'refused', 'unknown'] as const)
@@ -34,7 +34,7 @@ test.each<[automation: string, what: string, value: string | object]>([
   ['auto', 'an end that is reached: as configured', { automation: 'off', until: instant(now) }],
   ['off', 'an end in 30 days', { automation: 'off', until: instant(now + 30 * day) }],
   ['unreadable', 'a later end, which is a mistake', { automation: 'off', until: instant(now + 30 * day + 1) }],
-  ['unreadable', 'an end that is no time', { automation: 'auto', until: '2026-11-24' }],
+  ['unreadable', 'an invalid end time', { automation: 'auto', until: '2026-11-24' }],
   ['unreadable', 'a misspelt member', { automation: 'auto', untill: instant(now) }],
   ['unreadable', 'an unknown word in JSON', { automation: 'on' }],
   ['unreadable', 'no word', {}],
@@ -42,17 +42,17 @@ test.each<[automation: string, what: string, value: string | object]>([
   ['off', 'a word in capitals', 'OFF'],
   ['off', 'a word in capitals in JSON', { automation: 'Off' }],
   ['off', 'an end with an offset', { automation: 'off', until: '2026-11-23T14:00:00+01:00' }],
-  ['auto', 'an end with an offset that is over', { automation: 'off', until: '2026-11-23T13:00:00+01:00' }],
+  ['auto', 'an end with an offset that has ended', { automation: 'off', until: '2026-11-23T13:00:00+01:00' }],
   ['unreadable', 'nothing', ''],
-  ['unreadable', 'half of a JSON', '{"automation": "auto"'],
+  ['unreadable', 'truncated JSON', '{"automation": "auto"'],
   ['observe', 'blanks around a word', ' observe\n'],
-])('the switch is read as %s: %s', (automation, _, value) => {
+])('the automation switch is read as %s: %s', (automation, _, value) => {
   const found = inForce(value);
   expect(found.automation).toBe(automation);
   if (automation === 'unreadable') expect(found.note).toEqual(expect.any(String));
 });
 
-test('the description of the switch says who turned it, until when and why', () => {
+test('the description of the automation switch says who set it, until when, and why', () => {
   const until = instant(now + 1000);
   const turned = inForce({ automation: 'off', by: 'ada', reason: 'maintenance', until });
   for (const fact of ['off', 'ada', '2026-11-23 12:00:01 UTC', 'maintenance'])
@@ -63,7 +63,7 @@ test('the description of the switch says who turned it, until when and why', () 
   expect(inForceOf({ automation: 'off' })).toEqual({ automation: 'off' });
 });
 
-test('the switch never allows more than the configuration, whatever its parameter holds', () => {
+test('the automation switch never allows more than the configuration, regardless of its value', () => {
   const values = fc.oneof(fc.string(), fc.json(), fc.record({ automation: fc.string(), until: fc.string() }));
   fc.assert(
     fc.property(values, fc.constantFrom(...words), (value, configured) => {

@@ -44,12 +44,12 @@ const yields = { yielding: true };
 test.each([
   ['take', 'free', undefined, 'unknown', 'automatic'],
   ['take', 'its own', claimBy('me'), 'unknown', 'automatic'],
-  ['take', 'that of an earlier drive of its own', claimBy('me#1'), 'unknown', 'automatic'],
-  ['take', 'of a dead owner', claimBy('other'), 'dead', 'automatic'],
-  ['refused', 'of a living owner', claimBy('other'), 'alive', 'manual'],
-  ['refused', 'of an owner whom nobody knows', claimBy('other'), 'unknown', 'manual'],
-  ['contended', 'of one that only waits', claimBy('other', yields), 'alive', 'automatic'],
-  ['take', 'of one that only waits', claimBy('other', yields), 'alive', 'manual'],
+  ['take', 'from an earlier drive of the same execution', claimBy('me#1'), 'unknown', 'automatic'],
+  ['take', 'held by a dead owner', claimBy('other'), 'dead', 'automatic'],
+  ['refused', 'held by a running owner', claimBy('other'), 'alive', 'manual'],
+  ['refused', 'held by an unknown owner', claimBy('other'), 'unknown', 'manual'],
+  ['contended', 'held by an owner that is only waiting', claimBy('other', yields), 'alive', 'automatic'],
+  ['take', 'held by an owner that is only waiting', claimBy('other', yields), 'alive', 'manual'],
 ] as const)('the step for a claim is %s if the claim is %s', (step, _, found, ownerState, trigger) => {
   expect(claimStep(found, { owner: 'me', ownerState, trigger })).toBe(step);
 });
@@ -67,15 +67,15 @@ test('a redrive counts as another owner of the same execution, and stops before 
     expect(other).toThrow(expect.objectContaining({ name: 'ClaimLost' }));
 });
 
-/** In seconds: the turn of the preferred Region, the time for people to answer, a promotion, and ten minutes. */
+/** In seconds: the preferred Region's turn, the approval period, a promotion, and ten minutes. */
 const needed = 600 + 900 + 300 + 600;
 test.each([
-  [false, 'what a run can need', needed, 'never'],
+  [false, 'the longest time that a run can need', needed, 'never'],
   [true, 'longer', needed + 0.001, 'never'],
-  [false, 'people and promotion twice, with the last resort', needed + 1200, 'approve'],
+  [false, 'two approvals and two promotion periods, with the last resort', needed + 1200, 'approve'],
   [true, 'longer than that', needed + 1200.001, 'approve'],
   [false, 'a minute in the future, by skewed clocks', -60, 'never'],
-  [true, 'more of the future: it is forged', -60.001, 'never'],
+  [true, 'further in the future, so it is forged', -60.001, 'never'],
 ] as const)('a claim is overdue: %s, after %s', (overdue, _, seconds, separation) => {
   const since = instant(ago(seconds));
   expect(isOverdue({ since }, { policy: { ...policy, separation }, now: new Date(now) })).toBe(overdue);
@@ -110,28 +110,28 @@ test.each([
 });
 
 test.each<[action: string, what: string, second: Decision, known: Guard[]]>([
-  ['promote', 'the same speaks against it', decided('ask', ['LossAboveLimit']), ['LossAboveLimit']],
-  ['promote', 'less speaks against it', decided('ask', ['NotPreferred']), ['NotPreferred', 'LossAboveLimit']],
-  ['promote', 'nothing speaks against it', decided('ask'), []],
-  ['hold', 'something new speaks against it', decided('ask', ['NotPreferred', 'LossAboveLimit']), ['NotPreferred']],
+  ['promote', 'the objections are the same', decided('ask', ['LossAboveLimit']), ['LossAboveLimit']],
+  ['promote', 'there are fewer objections', decided('ask', ['NotPreferred']), ['NotPreferred', 'LossAboveLimit']],
+  ['promote', 'there are no objections', decided('ask'), []],
+  ['hold', 'there is a new objection', decided('ask', ['NotPreferred', 'LossAboveLimit']), ['NotPreferred']],
   ['promote', 'a new waiver loses nothing', decided('ask', [], ['DataUnknown', 'TargetUnfit']), ['DataUnknown']],
   ['hold', 'a new waiver may lose data', decided('ask', [], ['DataStillArriving']), ['LossAboveLimit']],
-  ['wait', 'there is no question any more', decided('wait'), [...guards]],
-  ['hold', 'it holds by now', decided('hold'), [...guards]],
+  ['wait', 'there is no longer an approval request', decided('wait'), [...guards]],
+  ['hold', 'the run is now held', decided('hold'), [...guards]],
 ])('after an approval, the decision is %s if %s', (action, _, second, known) => {
   expect(afterApproval(second, known).action).toBe(action);
 });
 
 test.each([
   ['no evidence is needed', undefined, [east]],
-  ['its API answers', 'up', [east]],
-  ['its API is dark', 'down', []],
+  ['its API responds', 'up', [east]],
+  ['its API is unreachable', 'down', []],
 ] as const)('after a publication, the old primary is asked to copy the record if %s', (_, verdict, nudged) => {
   const evidence = verdict && { ...justPromotable, confirmations: [confirmation('primaryApi', verdict)] };
   expect(regionsToNudge({ here: west, datastore: sessions }, evidence)).toEqual(nudged);
 });
 
-test('any run may take the claim of a question that is moot', () => {
+test('any run may take the claim of an approval request that is obsolete', () => {
   const asking = { owner: 'another', ownerState: 'unknown', trigger: 'planned', isMoot: true } as const;
   expect(claimStep(claimBy('run-1', { yielding: true }), asking)).toBe('take');
 });

@@ -66,7 +66,7 @@ test.each<[string, string[], Facts, Record<string, MemberView | undefined>?]>([
   ['a foreign host, while its Region is not responding', [], { mine: edited }, { [east]: undefined }],
   ['a foreign host, while its cluster has no endpoints', [], { mine: edited }, { [east]: creating }],
   ['a Region without a member', [west], { mine: elsewhere }],
-  ['a member that only the configuration lacks', [], { mine: elsewhere, own: withEurope }],
+  ['a member that is missing only from the configuration', [], { mine: elsewhere, own: withEurope }],
   ['an unknown Region, while the members cannot be read', [], { mine: elsewhere, own: failed('refused') }],
   ['a promotion that the standby and its API deny', [east], { theirs: recordOf(west, 2) }],
   ['a promotion that only the API denies', [], { mine: recordOf(west, 2), theirs: recordOf(west, 2) }],
@@ -87,8 +87,8 @@ test.each<[string, string[], Facts, Record<string, MemberView | undefined>?]>([
 });
 
 test.each<[string, string | undefined, Facts, Record<string, MemberView | undefined>?]>([
-  ['a foreign host fakes none', undefined, { theirs: { ...edited, separated: true } }],
-  ['a foreign host ends none', west, { mine: separated, theirs: recordOf(east, 9, { primary: foreign }) }, left],
+  ['a foreign host cannot fake one', undefined, { theirs: { ...edited, separated: true } }],
+  ['a foreign host cannot end one', west, { mine: separated, theirs: recordOf(east, 9, { primary: foreign }) }, left],
   ['a true one stays although its host is edited', west, { mine: { ...separated, primary: foreign } }, left],
   ['it stays if only an edited copy is left', west, { mine: 'none', theirs: { ...separated, primary: foreign } }, left],
   ['it stays while its API is down', west, { mine: { ...separated, primary: foreign } }, { [west]: undefined }],

@@ -7,7 +7,7 @@ import { east, now, west } from '../../support/sessions.ts';
 
 const encrypted = (value: string) => answered({ value, version: 1, isEncrypted: true as const });
 
-test('a SecureString is never read as a switch, an acknowledgement or an endpoint', () => {
+test('a SecureString is never read as an automation switch, an acknowledgement or an endpoint', () => {
   const known = primaryLost({ acknowledged: new Map([[west, encrypted('{}')]]) });
   expect(automationInForce('auto', { read: encrypted('auto'), now: new Date(now) }).automation).toBe('unreadable');
   expect(assessAcknowledgement(known)).toEqual({ problem: expect.stringContaining('SecureString') });

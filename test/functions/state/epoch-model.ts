@@ -6,14 +6,14 @@ import { answered, failed, recordOf } from '../../support/readings.ts';
 import { now } from '../../support/sessions.ts';
 
 /*
- * Every order of the events that give a Region an epoch, or make it forget one. The product chooses each epoch. The model
- * has exact clocks, atomic steps and no DNS record.
+ * Explores every order of the events that give a Region an epoch or make it forget one. The product code chooses each
+ * epoch. The model has exact clocks, atomic steps and no DNS record.
  */
 
 interface Member {
   readonly parameter: Epoch;
   readonly key: Epoch;
-  /** Its own API calls it PRIMARY. */
+  /** The Region's own API reports it as PRIMARY. */
   readonly leads: boolean;
   readonly demotedUnder?: Epoch | undefined;
 }
@@ -37,7 +37,10 @@ interface Setting {
 
 type Event = readonly [name: string, after: World];
 
-/** The shortest story after which a client's highest epoch does not name the primary, and how many states were tried. */
+/**
+ * Returns the shortest story after which a client's highest epoch does not point to the primary, and the number of
+ * states explored.
+ */
 export const searchEpochs = (setting: Setting): { story: readonly string[] | undefined; states: number } => {
   const [primary] = setting.regions;
   const first = { counter: 1, region: primary };

@@ -10,13 +10,13 @@ describe.each([
   { regions: [east, west], depth: 9 },
   { regions: [east, west, outside], depth: 6 },
 ] as const)('in every order of $depth events among $regions.length members', (size) => {
-  test.each(faults)('the highest epoch that clients have seen names the primary, also with: %s', (fault) => {
+  test.each(faults)('the highest epoch that clients have seen points to the primary, even with: %s', (fault) => {
     const { story, states } = searchEpochs({ ...size, fault, isDated: true });
     expect(story).toBeUndefined();
     expect(states).toBeGreaterThan(size.depth);
   });
 
-  test.each(faults)('that does not hold without the clock, with: %s', (fault) => {
+  test.each(faults)('without the clock, that guarantee fails with: %s', (fault) => {
     expect(searchEpochs({ ...size, fault, isDated: false }).story).toBeDefined();
   });
 });
@@ -30,7 +30,7 @@ const lost = { ...promoted, mine: 'none' } as const;
 
 test.each<[number, string, Facts]>([
   [dated, 'a failover', {}],
-  [2, 'a failover beside a Region that has not said that it dates its moves', { rest: { memory: undefined } }],
+  [2, 'a failover alongside a Region that has not said that it dates its moves', { rest: { memory: undefined } }],
   [dated + 51, 'a failover whose clock is behind the last move', { mine: recordOf(east, dated + 50) }],
   [2, 'a failover whose clock is before 2026', { rest: { readAt: 0 } }],
   [2, 'a failover whose clock is beyond 32 bits', { rest: { readAt: Date.parse('2095-01-01') } }],
@@ -56,7 +56,7 @@ test('an override of RolesUnclear outranks a successor that cannot be read', () 
 
 test('Reconcile outranks the epoch that its Region saw as a secondary, although nothing shows that epoch any more', () => {
   const secondaryAtEpoch = { counter: 40, region: east };
-  // No Region has said that it dates its moves, so the clock cannot help.
+  // No Region has reported that it derives its epochs from the clock, so the clock cannot help.
   const facts = observation({ ...lost, rest: { memory: { sawItselfSecondary: true, secondaryAtEpoch } } });
   expect(epochOfPass(facts).counter).toBeGreaterThan(secondaryAtEpoch.counter);
 });
@@ -65,10 +65,10 @@ const [yes, no, silent] = [async () => true, async () => false, () => Promise.re
 
 test.each([
   ['an upgrade counts in the next pass', undefined, yes, {}, now],
-  ['an answer is believed for an hour', ago(3599), no, {}, ago(3599)],
+  ['a response is trusted for an hour', ago(3599), no, {}, ago(3599)],
   ['a rollback counts after that hour', ago(3600), no, {}, undefined],
-  ['silence keeps the last answer', ago(3600), silent, {}, ago(3600)],
-  ['silence is no answer', undefined, silent, {}, undefined],
+  ['without a new response, the last one is kept', ago(3600), silent, {}, ago(3600)],
+  ['a missing response does not count as one', undefined, silent, {}, undefined],
   ['a lost Region is not asked', ago(3600), no, promoted, ago(3600)],
 ])('whether another Region dates its moves: %s', async (_, before, answer, facts, after) => {
   const known = before === undefined ? undefined : { datingSeenAt: { [east]: before } };

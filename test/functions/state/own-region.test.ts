@@ -7,6 +7,6 @@ test.each<[isUntried: boolean, local: TouchAnswer['local']]>([
   [true, { reach: 'alive', shards: [shardLook({ refusal: 'NOPERM' })] }],
   [false, { reach: 'alive', shards: [shardLook({ refusal: 'OOM' })] }],
   [false, undefined],
-])('it is unknown whether this Region takes writes: %s, after %j', (isUntried, local) => {
+])('it is unknown whether this Region accepts writes: %s, after %j', (isUntried, local) => {
   expect(untriedWrites(primaryLost({ touch: answered(touchAnswer({ local })) })) !== undefined).toBe(isUntried);
 });

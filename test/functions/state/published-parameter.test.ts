@@ -23,7 +23,7 @@ const member = memberView(west, 'PRIMARY');
 const cluster = { ...member, cluster: true, configuration: 'cfg.example' };
 const read = (value: string) => parsePublished(answered({ value, version: 3 }), 'sessions');
 
-test('a published record is read back as it was written, and a missing parameter is a valid answer', () => {
+test('a published record is read back as it was written, and a missing parameter is a valid result', () => {
   expect(read(canonical(record))).toEqual(answered(record));
   expect(parsePublished(answered(undefined), 'sessions')).toEqual(answered(undefined));
   expect(parsePublished(failed('dark'), 'sessions')).toEqual(failed('dark'));
@@ -43,7 +43,7 @@ test.each([
   expect(isGarbled(read(text))).toBe(true);
 });
 
-test('a record has the endpoints that ElastiCache names, and without them there is no record', () => {
+test('a record has the endpoints that ElastiCache reports, and cannot be built without them', () => {
   const facts = { datastore: 'sessions', region: west, epoch: record.epoch, tls: true, promotedAt: undefined };
   expect(publishedOf(member, facts)).toEqual({ ...record, tls: true });
   const { reader: _, primary: __, ...rest } = record;
@@ -68,12 +68,12 @@ test.each([
   [false, 'another reader endpoint', { ...record, reader: 'x.example' }, member],
   [false, 'another port', { ...record, port: 1 }, member],
   [false, 'no encryption where it is configured', { ...record, tls: true }, member],
-  [false, 'a configuration endpoint beside the primary', { ...record, configuration: 'cfg.example' }, member],
+  [false, 'a configuration endpoint alongside the primary', { ...record, configuration: 'cfg.example' }, member],
   [false, 'an endpoint that its cluster does not have', record, { ...member, primary: undefined }],
   [true, 'the configuration endpoint', { ...bare, configuration: 'CFG.example' }, cluster],
   [false, 'another configuration endpoint', { ...bare, configuration: 'x.example' }, cluster],
   [false, 'a primary endpoint of a cluster with cluster mode', { ...record, configuration: 'cfg.example' }, cluster],
-])('a record matches its cluster: %s, if it names %s', (right, _, published, view) => {
+])('a record matches its cluster: %s, if it specifies %s', (right, _, published, view) => {
   expect(namesEndpointsOf(published, view, false)).toBe(right);
 });
 
@@ -84,7 +84,7 @@ test.each([
   ['the first publication counts as none', 'first', undefined, undefined],
   ['the same primary, published once more, keeps its time', 'adopt', of(west), before],
   ['another primary counts from the call', 'adopt', of(east), instant(now)],
-  ['a time that a person wrote does not count', 'adopt', of(west, true), instant(now)],
+  ['a time that an operator wrote does not count', 'adopt', of(west, true), instant(now)],
   ['without a record before, the call counts', 'adopt', undefined, instant(now)],
 ] as const)('the cooldown starts at the right time: %s', (_, kind, previous, expected) => {
   expect(promotionTime(intent(2, { kind }), previous)).toBe(expected);

@@ -29,26 +29,26 @@ const publishedAt = (counter: number, region: string) => ({
   published: new Map([[west, answered(recordOf(region, counter))]]),
 });
 
-/** us-west-2 sees itself as the primary. us-east-1 is dark, and was published at epoch 7. */
+/** us-west-2 reports itself as the primary. us-east-1 is unreachable, and was published at epoch 7. */
 const disagree = { disagree: [expect.any(String)] };
 const successor = { ...views(primary), ...publishedAt(7, east) };
 
 test.each<[what: string, expected: object, parts: Partial<Observation>]>([
-  ['a dark Region has no vote', { primary: east, here: 'SECONDARY', disagree: [] }, views(own)],
-  ['one that answers agrees', { primary: east, here: 'SECONDARY', disagree: [] }, views(own, own)],
-  ['one that answers disagrees', { disagree: ['us-east-1 reports us-west-2'] }, views(own, primary)],
-  ['one sees no primary', { disagree: ['us-east-1 reports no PRIMARY'] }, views(own, answered(withRoles('x', 'y')))],
+  ['an unreachable Region has no vote', { primary: east, here: 'SECONDARY', disagree: [] }, views(own)],
+  ['one that responds agrees', { primary: east, here: 'SECONDARY', disagree: [] }, views(own, own)],
+  ['one that responds disagrees', { disagree: ['us-east-1 reports us-west-2'] }, views(own, primary)],
+  ['one reports no primary', { disagree: ['us-east-1 reports no PRIMARY'] }, views(own, answered(withRoles('x', 'y')))],
   [
     'with two primaries, none counts',
     { primary: undefined, here: 'PRIMARY' },
     views(answered(withRoles('PRIMARY', 'PRIMARY'))),
   ],
   [
-    'no Region names a primary',
+    'no Region reports a primary',
     { primary: undefined, here: 'SECONDARY' },
     views(answered(withRoles('SECONDARY', 'SECONDARY'))),
   ],
-  ['an unreadable view tells nothing', { primary: undefined, here: 'unknown' }, views(failed('dark'), own)],
+  ['an unreadable view is ignored', { primary: undefined, here: 'unknown' }, views(failed('dark'), own)],
   ['another cluster here is not ours', { here: 'unknown' }, { datastore: { ...threeSessions, replicationGroups: {} } }],
   [
     'a third Region published itself',
@@ -56,19 +56,19 @@ test.each<[what: string, expected: object, parts: Partial<Observation>]>([
     publishedAt(7, outside),
   ],
   ['the lost primary published itself', { disagree: [] }, publishedAt(7, east)],
-  ['a dark Region published itself after this primary', disagree, successor],
+  ['an unreachable Region published itself after this primary', disagree, successor],
   [
-    'a dark Region published itself, and this one was promoted since',
+    'an unreachable Region published itself, and this one was promoted since',
     { disagree: [] },
     { ...successor, memory: memory(7) },
   ],
   [
-    'a dark Region published itself, and this one was SECONDARY before',
+    'an unreachable Region published itself, and this one was SECONDARY before',
     { disagree: [expect.any(String)] },
     { ...successor, memory: memory(6) },
   ],
   [
-    'a dark Region published itself before this one',
+    'an unreachable Region published itself before this one',
     { disagree: [] },
     { ...successor, recordEpoch: answered({ counter: 8, region: west }) },
   ],
@@ -82,13 +82,13 @@ const journal = (counter: number, region: string) => ({
 });
 const byHand = answered(recordOf(west, 3, { byHand: true }));
 test.each<[found: number | undefined, what: string, parts: Partial<Observation>]>([
-  [3, 'an own epoch is published above it', { ...publishedAt(3, west), ...journal(2, west) }],
-  [3, 'an own epoch is published, and it is empty', { ...publishedAt(3, west), incident: { datastore: 'sessions' } }],
-  [2, 'an own epoch stands beside the DNS record', { recordEpoch: answered(epoch(2, west)) }],
-  [undefined, 'it knows the own epoch', { ...publishedAt(3, west), ...journal(3, west) }],
+  [3, 'a local epoch is published above it', { ...publishedAt(3, west), ...journal(2, west) }],
+  [3, 'a local epoch is published, and it is empty', { ...publishedAt(3, west), incident: { datastore: 'sessions' } }],
+  [2, 'a local epoch is published alongside the DNS record', { recordEpoch: answered(epoch(2, west)) }],
+  [undefined, 'it knows the local epoch', { ...publishedAt(3, west), ...journal(3, west) }],
   [undefined, 'another Region published a higher one', { ...publishedAt(9, east), ...journal(1, west) }],
-  [undefined, 'a person published the own one', { published: new Map([[west, byHand]]) }],
-])('the journal lacks epoch %s if %s', (found, _, parts) => {
+  [undefined, 'an operator published the local one', { published: new Map([[west, byHand]]) }],
+])('the journal is missing epoch %s if %s', (found, _, parts) => {
   expect(unjournaledEpoch(primaryLost(parts))).toEqual(found && epoch(found, west));
 });
 
@@ -111,24 +111,29 @@ const copied = { published: new Map([[third, answered(recordOf(west, 2))]]) };
 /** us-west-2 is preferred, and eu-central-1 is next. */
 test.each<[first: string, later: string, what: string, parts: Partial<Observation>]>([
   ['promote', 'promote', 'in the preferred Region itself', { here: west }],
-  ['wait', 'ask', 'the preferred Region is well', {}],
+  ['wait', 'ask', 'the preferred Region is healthy', {}],
   [
     'ask',
     'ask',
     'it is unreachable from both this Region and the witness',
     { ...westDark, ...told(answered(witnessAnswer())) },
   ],
-  ['wait', 'ask', 'it is dark from here only: the link may be cut', westDark],
-  ['wait', 'ask', 'it is dark from here, and the witness cannot tell', { ...westDark, ...told(failed('unknown')) }],
-  ['wait', 'ask', 'it refuses to answer', groups(west, failed('refused'))],
-  ['ask', 'ask', 'it is no whole member, seen from here', groups(third, unfit)],
-  ['ask', 'ask', 'it is no whole member by its own view', groups(west, unfit)],
+  ['wait', 'ask', 'it is unreachable from here only: there may be a network partition', westDark],
+  [
+    'wait',
+    'ask',
+    'it is unreachable from here, and the witness cannot tell',
+    { ...westDark, ...told(failed('unknown')) },
+  ],
+  ['wait', 'ask', 'it rejects the request', groups(west, failed('refused'))],
+  ['ask', 'ask', 'it is not a full member, as seen from here', groups(third, unfit)],
+  ['ask', 'ask', 'it is not a full member in its own view', groups(west, unfit)],
   ['wait', 'wait', 'it is being promoted', groups(west, answered(threeView(east, { status: 'modifying' })))],
   ['hold', 'hold', 'it was promoted', groups(west, answered(threeView(west)))],
   ['hold', 'hold', 'it was promoted, as the DNS record says', { recordEpoch: answered(epoch(2, west)) }],
   ['hold', 'hold', 'it was promoted, as was copied here', copied],
 ])(
-  'a Region that is not preferred comes to %s, and after the turn of the preferred one to %s: %s',
+  "a Region that is not preferred decides %s, and after the preferred Region's turn %s: %s",
   (first, later, _, parts) => {
     expect([judge(parts), judge(parts, turn)]).toEqual([first, later]);
     expect(judge(parts, turn - 0.001)).toBe(first);
@@ -150,15 +155,20 @@ test.each<
   [stopped: string | undefined, what: string, report: Partial<RivalReport>, before?: CallResult<GroupView> | 'none']
 >([
   [undefined, 'nothing was heard', {}],
-  [undefined, 'it is dark, and its record too', { group: failed('dark'), published: failed('dark') }],
+  [undefined, 'it is unreachable, and its record too', { group: failed('dark'), published: failed('dark') }],
   [undefined, 'nothing is new', { group: view(east), ...publishes(1, east) }],
   [undefined, 'it publishes nothing', { published: answered(undefined) }],
   [west, 'another Region is PRIMARY', { group: view(west) }],
-  [undefined, 'it was PRIMARY when it was weighed', { group: view(west) }, view(west)],
+  [undefined, 'it was PRIMARY when it was assessed', { group: view(west) }, view(west)],
   ['no single Region', 'no Region is PRIMARY', { group: view('nowhere') }],
   ['modifying', 'a change began', { group: view(east, 'modifying') }],
-  ['modifying', 'change in progress, and it was not heard before', { group: view(east, 'modifying') }, 'none'],
-  [undefined, 'the change was weighed', { group: view(east, 'modifying') }, view(east, 'modifying')],
+  [
+    'modifying',
+    'a change is in progress, and the Region was not read before',
+    { group: view(east, 'modifying') },
+    'none',
+  ],
+  [undefined, 'the change was already assessed', { group: view(east, 'modifying') }, view(east, 'modifying')],
   ['2 us-west-2', 'it published a higher epoch', { group: failed('dark'), ...publishes(2, west) }],
 ])('right before a promotion, the other Region stops it with "%s": %s', (stopped, _, report, before = view(east)) => {
   const known = before === 'none' ? { groups: new Map() } : groups(west, before);
@@ -174,9 +184,9 @@ test.each<
 });
 
 test.each([
-  [true, 'sees the new primary', answered(groupView(west))],
-  [false, 'sees itself as the primary', answered(groupView(east))],
-  [false, 'is dark', failed('dark')],
+  [true, 'reports the new primary', answered(groupView(west))],
+  [false, 'reports itself as the primary', answered(groupView(east))],
+  [false, 'is unreachable', failed('dark')],
 ])('the parameter is known to be outdated: %s, if the published Region %s', (isAgreed, _, theirs) => {
   const groups = new Map([
     [west, answered(groupView(west))],

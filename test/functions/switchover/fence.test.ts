@@ -34,7 +34,7 @@ test('a fence that held until the old primary became a replica proves that no wr
 
 test.each<[string, Partial<FencedShard>, RegExp]>([
   [
-    'it gives no count, and its stream grew by a timestamp',
+    'it does not report a count, and its stream grew by a timestamp',
     { position: 1_000 + 53 },
     /is unknown.*did not report a write count/,
   ],
@@ -42,8 +42,8 @@ test.each<[string, Partial<FencedShard>, RegExp]>([
   ['its stream grew by more pings than it sends', { position: 1_000 + 12 * 14 }, /accepted writes on shard 0/],
   ['its position is unknown', { position: undefined }, /accepted writes on shard 0/],
   ['it restarted', { process: 'p2' }, /restarted/],
-  ['it refused to be paused', { refusal: 'LOADING' }, /responded with LOADING/],
-])('a fence proves nothing any more if %s', (_, shard, why) => {
+  ['it rejected the pause', { refusal: 'LOADING' }, /responded with LOADING/],
+])('a fence no longer proves anything if %s', (_, shard, why) => {
   const broken = renewed(shard);
   expect(whyUnproven(broken)).toMatch(why);
   expect(whyUnproven(renewed({ role: 'slave' }, broken))).toMatch(why);
@@ -57,9 +57,12 @@ test.each<[string, FencedShard['changes'], RegExp]>([
   ['fell', { count: 0, savedAt: 8 }, /a snapshot of shard 0 completed/],
   ['is the same after a snapshot', { count: 40, savedAt: 8 }, /a snapshot of shard 0 completed/],
   ['is missing', undefined, /did not report a write count/],
-])('among timestamps, the count of changes decides whether a write passed: it %s', (_, changes, why) => {
-  expect(whyUnproven(renewed({ position: 1_000 + 10 * 53 + 14, changes }, counted))).toMatch(why);
-});
+])(
+  'when the stream contains timestamps, the change count decides whether a write got through: it %s',
+  (_, changes, why) => {
+    expect(whyUnproven(renewed({ position: 1_000 + 10 * 53 + 14, changes }, counted))).toMatch(why);
+  },
+);
 
 test('a write counts against the count of changes only within the lease', () => {
   const written = { changes: { count: 41, savedAt: 7 } };
@@ -67,12 +70,12 @@ test('a write counts against the count of changes only within the lease', () => 
   expect(causes).toEqual(['Count', undefined]);
 });
 
-test('the journal keeps the count beside the fence, which earlier versions parse strictly', () => {
+test('the journal stores the count outside the fence, which earlier versions parse strictly', () => {
   expect(toNote(counted).fence).toStrictEqual(held);
   expect(fenceOf(toNote(counted))).toStrictEqual(counted);
 });
 
-test('a fence proves nothing if a node was out of reach for longer than writes were held back', () => {
+test('a fence proves nothing if a node was unreachable for longer than writes were paused', () => {
   const unreached = afterRenewal(
     held,
     { outcome: 'answered', value: { shards: [] } },
@@ -81,16 +84,16 @@ test('a fence proves nothing if a node was out of reach for longer than writes w
   expect(whyUnproven(renewed({ role: 'slave' }, unreached, now + 14 * second))).toMatch(/may have ended after/);
 });
 
-test('a failover within the old Region is not taken for the end of the switchover', () => {
+test('a failover within the old Region is not mistaken for the end of the switchover', () => {
   const replaced = renewed({ role: 'slave', process: 'p2' });
   expect(whyUnproven(replaced)).toMatch(/replaced/);
-  // The endpoint's name led to the old node first, and leads to the new one now.
+  // The endpoint first resolved to the old node, and now resolves to the new one.
   const twoPrimaries = renewed({ process: 'p2' }, renewed({ role: 'slave' }));
   expect(twoPrimaries.demotedAt).toBeUndefined();
   expect(whyUnproven(twoPrimaries)).toMatch(/replaced/);
 });
 
-test('an old primary that goes dark after it became a replica proves no less', () => {
+test('the proof still stands if the old primary becomes unreachable after it became a replica', () => {
   const demoted = renewed({ role: 'slave' });
   const dark = afterRenewal(
     demoted,
@@ -125,9 +128,9 @@ const tried = (parts: Partial<FencedShard>, detail?: string) =>
 test.each<[guard: string | undefined, what: string, CallResult<FenceAnswer>]>([
   ['EngineTooOld', 'its version has no patch number', tried({ engine: 'redis 6.2' })],
   ['FenceUnavailable', 'FenceCache is not responding', failed('dark')],
-  ['FenceUnavailable', 'no shard answers', answered({ shards: [] })],
+  ['FenceUnavailable', 'no shard responds', answered({ shards: [] })],
   ['FenceUnavailable', 'not every shard was found', tried({}, 'a shard is missing')],
   ['FenceUnavailable', 'a shard is not responding', tried({ marked: false })],
-])('%s holds a switchover if %s', (guard, _, result) => {
+])('%s blocks a switchover if %s', (guard, _, result) => {
   expect(obstacleIn(result)?.guard).toBe(guard);
 });

@@ -22,7 +22,10 @@ const member: MemberView = {
   nodes: [],
 };
 
-/** What the Region `here` sees of the cluster in us-east-1. Without `wrote`, `TouchCache` says nothing about a write. `there`: what becomes of the write in us-east-1 itself. */
+/**
+ * Returns the availability of the us-east-1 cluster as observed from the Region `here`. Without `wrote`, `TouchCache`
+ * does not report a write. `there` is the result of the write from within us-east-1.
+ */
 const seenFrom = async (
   here: string,
   {
@@ -62,16 +65,16 @@ const seenFrom = async (
 const answers: CallResult<MemberView> = { outcome: 'answered', value: member };
 const dark: CallResult<MemberView> = { outcome: 'dark', detail: 'no answer' };
 
-test('a broken link to the cache does not count as a lost Region while the API of that Region answers', async () => {
+test("an unreachable cache does not count as a Region outage while that Region's API responds", async () => {
   expect(await seenFrom('us-west-2', { wrote: false, api: answers, there: 'silent' })).toBe('unknown');
   expect(await seenFrom('us-west-2', { wrote: false, api: dark, there: 'silent' })).toBe('unserved');
   expect(await seenFrom('us-east-1', { wrote: false, api: answers })).toBe('unserved');
   expect(await seenFrom('us-west-2', { wrote: true, api: dark })).toBe('served');
-  // A Region says of its own cache that clients cannot write only if a write failed.
+  // A Region reports that clients cannot write to its local cache only if a write failed.
   expect(await seenFrom('us-east-1', { api: dark })).toBe('unknown');
 });
 
-test("a write in the cluster's own Region decides, with and without a path to it", async () => {
+test("a write from within the cluster's Region is decisive, with or without a network path to it", async () => {
   for (const cache of [catalog, { ...catalog, network: {} }])
     for (const api of [answers, dark]) {
       expect(await seenFrom('us-west-2', { wrote: false, there: 'passes', api, cache })).toBe('served');
@@ -79,14 +82,14 @@ test("a write in the cluster's own Region decides, with and without a path to it
     }
 });
 
-test('a write that a foreign host would take proves nothing', async () => {
+test('a write that an unknown host would accept proves nothing', async () => {
   const primary = 'cache.example.org';
   expect(await seenFrom('us-west-2', { wrote: true, api: answers, primary })).toBe('unknown');
   expect(await seenFrom('us-east-1', { wrote: true, api: dark, primary })).toBe('unknown');
   expect(await seenFrom('us-west-2', { wrote: true, api: dark, primary })).toBe('unknown');
 });
 
-test('a cluster that refuses only our own login may serve its clients', async () => {
+test('a cluster that rejects only our credentials may still be serving clients', async () => {
   for (const refusal of ['WRONGPASS', 'NOAUTH', 'NOPERM'])
     for (const api of [answers, dark])
       for (const here of ['us-east-1', 'us-west-2'])
@@ -94,7 +97,7 @@ test('a cluster that refuses only our own login may serve its clients', async ()
   expect(await seenFrom('us-east-1', { wrote: false, refusal: 'OOM', api: answers })).toBe('unserved');
 });
 
-test('a Region that throttles the question may serve its clients, and one without the cluster does not', async () => {
+test('a Region that throttles the request may still be serving clients, but a Region without the cluster is not', async () => {
   const refused = (code: string): CallResult<MemberView> => ({ outcome: 'refused', code, detail: 'any words' });
   const throttled = refused('Throttling');
   expect(await seenFrom('us-west-2', { wrote: false, api: throttled, there: 'silent' })).toBe('unknown');
@@ -102,7 +105,7 @@ test('a Region that throttles the question may serve its clients, and one withou
   expect(await seenFrom('us-west-2', { wrote: false, api: gone, there: 'silent' })).toBe('unserved');
 });
 
-test('over a path, a cluster of which only some shards answer is down if its own Region finds that too', async () => {
+test('with a network path, a cluster with some unresponsive shards is down if its own Region confirms it', async () => {
   const shardDown = { wrote: false, reach: 'alive', api: answers };
   expect(await seenFrom('us-west-2', shardDown)).toBe('unserved');
   expect(await seenFrom('us-west-2', { ...shardDown, there: 'silent' })).toBe('unknown');

@@ -5,7 +5,7 @@ import { answered, atHome, catalog, home } from '../a-backup.ts';
 test.each([
   [7, answered({ keys: 12, shards: 2 })],
   [undefined, { outcome: 'unknown' }],
-])('a cluster is counted only if each shard is: the second has %s keys', async (keys, count) => {
+])('a cluster is counted only if every shard can be counted: the second has %s keys', async (keys, count) => {
   const ports = {
     topology: { readMember: async () => answered({ primary: 'host', port: 6379, shards: [] }) },
     secrets: { credentials: async () => undefined },

@@ -8,7 +8,7 @@ test.each([
   [home, away, true, true],
   [home, away, 'grouped', false],
 ])(
-  'after a move to %s, the absence of %s wakes people with fewerWakes %s: %s',
+  'after a move to %s, the absence of %s opens an incident with fewerWakes %s: %s',
   async (here, lost, fewerWakes, wakes) => {
     const it = stage();
     const ago = (seconds: number) => new Date(it.ports.clock.now().getTime() - seconds * 1000).toISOString();

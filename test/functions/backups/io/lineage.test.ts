@@ -20,7 +20,7 @@ const aRegion = () => {
   };
 };
 
-test('a restore is shared only once it has clients, also if S3 fails at first', async () => {
+test('a restore is shared only once it has clients, even if S3 fails at first', async () => {
   const { ports, shared } = aRegion();
   await noteCreation(ports(), settings, aRestoration());
   await shareRestore(ports(), settings, 'catalog');
@@ -41,6 +41,6 @@ test('a restore is shared without the journal, and only once', async () => {
   expect(shared()).toHaveLength(1);
 });
 
-test('the file of the restores is no backup', () => {
+test('the file that lists the restores is not a backup', () => {
   expect(backupOf('catalog', restoresKey('catalog'))).toBeUndefined();
 });

@@ -7,7 +7,7 @@ const cache = { ...withSpare, access: { tls: true, auth: { iam: { user: 'failove
 const primary = `master.${spare.id}.abc123.use1.cache.amazonaws.com`;
 const parameter = { ...aDoubt.parameter, primary, tls: true };
 
-test.each([home, away])('%s signs the IAM token for the spare that it touches', async (here) => {
+test.each([home, away])('%s signs the IAM token for the spare that it connects to', async (here) => {
   const passwords: unknown[] = [];
   const touch = async (_: string, { local, remote }: Record<string, { target: { credentials: object } }>) => {
     passwords.push(...[local, remote].flatMap((part) => part?.target.credentials ?? []));

@@ -3,12 +3,12 @@ import type { Guard } from '../../../../functions/contract/request.ts';
 import type { Asked, Sources } from './table.ts';
 
 /**
- * A second, independent implementation of the rules in docs/safety.md and ARCHITECTURE.md, based only on the names of
- * the readings. It shares no code with the real decision and is built differently: it lists what may be promoted, and
- * everything else must have a reason.
+ * An independent implementation of the rules in docs/safety.md and ARCHITECTURE.md, based only on the names of the
+ * readings. It shares no code with the real decision and has a different structure: it lists the cases that allow a
+ * promotion, and every other case must have a reason.
  */
 
-/** The only sets of confirmations that suffice: at least two, and at least one of them from outside this Region. */
+/** The only sufficient sets of confirmations: at least two, including at least one from outside this Region. */
 const enough: ReadonlySet<string> = new Set([
   'ownReach+primaryApi',
   'ownReach+clientOutside',
@@ -20,17 +20,17 @@ const enough: ReadonlySet<string> = new Set([
 
 const confirmations = ({ data, reach, api, witness, client, roles }: Sources): string =>
   [
-    // The self-test of this network needs this Region's cache. A primary that `Probe` never reached says nothing.
+    // The network self-test requires this Region's cache. A primary that `Probe` never reached provides no evidence.
     ...(reach === 'unreachable' && data !== 'unreadable' && data !== 'unremembered' ? ['ownReach'] : []),
-    // The API is dark both from here and from the witness, and this Region's own API names the primary that was asked
-    // about.
+    // The API is unreachable from both this Region and the witness, and the local API reports the primary that was
+    // checked.
     ...(api === 'dark' && witness === 'dark' && (roles === 'clear' || roles === 'unexpected') ? ['primaryApi'] : []),
     ...(client === 'failsOutside' ? ['clientOutside'] : []),
     ...(client === 'failsHere' ? ['clientHere'] : []),
   ].join('+');
 
 /**
- * Replication stopped long before the primary was lost, or the primary can still be reached. So more is lost than the
+ * Replication stopped long before the primary was lost, or the primary is still reachable, so the loss exceeds the
  * delay of the last heartbeat.
  */
 const replicationBrokeFirst = ({ data, reach }: Sources): boolean =>
@@ -38,7 +38,7 @@ const replicationBrokeFirst = ({ data, reach }: Sources): boolean =>
 
 type Finding = readonly [guard: Guard, holds: boolean];
 
-/** The guards that speak against a promotion, whoever starts the run. */
+/** Returns the guards that block a promotion, regardless of who starts the run. */
 const findings = (row: Sources): readonly Finding[] => [
   ['RolesUnclear', row.roles === 'unreadable' || row.roles === 'noPrimary' || row.api === 'disagrees'],
   ['UnexpectedPrimary', row.roles === 'unexpected'],
@@ -54,11 +54,11 @@ const findings = (row: Sources): readonly Finding[] => [
 const isChanging = ({ timing, roles }: Sources): boolean =>
   (timing === 'changing' || timing === 'changingForLong') && roles !== 'unreadable';
 
-/** This look cannot reach the primary, but the looks before it did. */
+/** This check cannot reach the primary, but the earlier checks could. */
 const isCutOff = ({ data, reach }: Sources): boolean =>
   data !== 'unreadable' && (reach === 'unreachable' || reach === 'contradictory');
 
-/** Nobody knows since when the readings are bad, or this look is good. */
+/** Either it is unknown when the readings turned bad, or this check succeeded. */
 const neverBad = (row: Sources): boolean =>
   row.data === 'unremembered' ||
   row.data === 'contradictory' ||
@@ -66,13 +66,13 @@ const neverBad = (row: Sources): boolean =>
   (row.timing === 'notBad' && !isCutOff(row));
 
 /**
- * Evidence that arrives a minute or two after an outage begins. An automatic run waits for all of it, a person's run
- * only for data to stop.
+ * Evidence that arrives a minute or two after an outage begins. An automatic run waits for all of it, while a manual
+ * run waits only for data to stop arriving.
  */
 const follows: readonly Guard[] = ['TargetUnfit', 'DataUnknown', 'TooFewConfirmations'];
 
 /**
- * Whether the objection resolves itself with time: a series of bad looks has begun, or a change is within its grace
+ * Whether the objection will clear with time: a series of failed checks has begun, or a change is within its grace
  * period.
  */
 const waitWhile = (guard: Guard, row: Sources, asked: Asked): boolean => {
@@ -95,8 +95,8 @@ export const expectedAction = (row: Sources, asked: Asked): Action => {
 };
 
 /**
- * N1 to N9: all of them must hold. With `approve`, people may confirm what is unknown, but not what is known to be
- * wrong.
+ * N1 to N9 must all be true. With `approve`, an operator can confirm something that is unknown, but not something that
+ * is known to be wrong.
  */
 const byOurselves = (row: Sources, against: readonly Guard[]): Action => {
   if (row.automation !== 'auto' && row.automation !== 'approve') return 'hold';
@@ -111,8 +111,8 @@ const byOurselves = (row: Sources, against: readonly Guard[]): Action => {
 };
 
 /**
- * A run that a person starts ignores switch and cooldown, and overrides the guards that the person names. If data may
- * be lost, a second person must approve.
+ * A manual run ignores the automation switch and the cooldown, and overrides the guards that the operator specifies. If
+ * data may be lost, a second person must approve it.
  */
 const byPeople = (
   row: Sources,
@@ -125,8 +125,8 @@ const byPeople = (
 };
 
 /**
- * A primary is never promoted. People may have it published if no change is under way, its cache answers, and the
- * published Region answers and agrees.
+ * A primary is never promoted. An operator can publish it if no change is in progress, its cache responds, and the
+ * published Region responds and agrees.
  */
 const whenPrimary = ({ roles, api, timing, data }: Sources, asked: Asked): Action => {
   if (asked === 'automatic') return 'hold';

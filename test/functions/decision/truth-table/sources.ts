@@ -6,7 +6,7 @@ import { answered, failed, probeMemory, shardLook, witnessAnswer } from '../../.
 import { ago, east, groupView, memberView, metricAlarm, now, outside, west } from '../../../support/sessions.ts';
 
 /**
- * The raw readings that each source may return: bad, fine, missing, stale or contradictory. The oracle knows only their
+ * The raw readings that each source can return: bad, fine, missing, stale or contradictory. The oracle uses only their
  * names, never the readings.
  */
 
@@ -24,7 +24,7 @@ interface Cache {
   readonly local: TouchAnswer['local'];
   readonly probe: ProbeMemory | undefined;
 }
-/** Whether data arrives: this Region's cache, and what `Probe` remembers of it. */
+/** Whether data is arriving, based on this Region's cache and the `Probe` memory. */
 export const data: Readonly<
   Record<'stopped' | 'arriving' | 'unreadable' | 'unremembered' | 'stale' | 'contradictory', Cache>
 > = {
@@ -33,7 +33,7 @@ export const data: Readonly<
   unreadable: { local: { reach: 'unreachable', shards: [] }, probe: memory(probeMemory(), ago(60)) },
   unremembered: { local: alive(), probe: undefined },
   stale: { local: alive(), probe: memory(probeMemory(), ago(day + 141)) },
-  /** The heartbeat stands still, but the replication stream moves. */
+  /** The heartbeat is not advancing, but the replication stream is. */
   contradictory: { local: alive({ offset: { stream: 'a', position: 101 } }), probe: memory(probeMemory(), ago(60)) },
 };
 
@@ -50,7 +50,7 @@ export const reach: Readonly<
   refuses: { remote: { reach: 'alive', wrote: false, refusal: 'READONLY' }, control, reachedAt: ago(60) },
   missing: { control, reachedAt: ago(60) },
   stale: { remote: unreachable, control, reachedAt: ago(day + 141) },
-  /** Nothing answers, not even a host that is independent of the primary. */
+  /** Nothing responds, not even a host that is independent of the primary. */
   contradictory: { remote: unreachable, control: unreachable, reachedAt: ago(60) },
 };
 
@@ -63,7 +63,7 @@ const everybody = (view: GroupView): GroupView => ({
   members: view.members.map((member) => ({ ...member, role: 'PRIMARY' })),
 });
 
-/** The Global Datastore as this Region's own API shows it, and the primary that the published record names. */
+/** The Global Datastore as the local API reports it, and the primary that the published record points to. */
 export const roles: Readonly<
   Record<
     'clear' | 'unreadable' | 'noPrimary' | 'unexpected' | 'here' | 'both',
@@ -78,7 +78,7 @@ export const roles: Readonly<
   both: { view: everybody(groupView(east)), expected: east },
 };
 
-/** The primary Region's API, asked from here: it agrees with this Region's view, or does not. */
+/** The primary Region's API, called from this Region. It either agrees or disagrees with this Region's view. */
 export const api = {
   dark: () => failed('dark'),
   agrees: (own: GroupView | undefined) => answered(own ?? groupView(east)),
@@ -87,12 +87,12 @@ export const api = {
   unknown: () => failed('unknown'),
 } satisfies Record<string, (own: GroupView | undefined) => CallResult<GroupView>>;
 
-/** What the witness says about the API of the primary Region. */
+/** The witness's report on the primary Region's API. */
 export const witness = {
   dark: answered(witnessAnswer()),
   alive: answered(witnessAnswer({ api: 'alive' })),
   missing: failed('unknown'),
-  /** The API of the witness's own Region does not answer either. */
+  /** The API in the witness Region is not responding either. */
   contradictory: answered(witnessAnswer({ api: 'unknown' })),
 };
 

@@ -25,10 +25,10 @@ export interface Sources {
   readonly automation: Automation | 'unreadable';
 }
 
-/** Who starts the run: our own trigger, or a person who overrides these guards. */
+/** The initiator of the run: the automatic trigger, or an operator who overrides these guards. */
 export type Asked = 'automatic' | readonly Guard[];
 
-/** An automatic run, and runs of people who override no guard, one guard, or all guards. */
+/** An automatic run, and manual runs that override no guards, one guard, or all guards. */
 const askers: readonly Asked[] = ['automatic', [], ...guards.map((guard) => [guard]), guards];
 
 // The literals in sources.ts have exactly these members.
@@ -52,7 +52,9 @@ export const sourceNames = keys(values);
 
 const size = Object.values(values).reduce((product, { length }) => product * length, 1);
 
-/** The combination with this number, from 0. The numbering allows a walk through the table in any stride. */
+/**
+ * Returns the combination with this zero-based number. The numbering allows walking through the table with any stride.
+ */
 export const combination = (number: number): Sources => {
   const picked: Record<string, unknown> = {};
   let rest = number;
@@ -104,7 +106,7 @@ const readingsOf = (sources: Sources): Observation => {
   };
 };
 
-/** The evidence that a combination gives to whoever starts the run. */
+/** Returns the evidence for a combination and an initiator. */
 export const evidenceOf = (sources: Sources, asked: Asked): Evidence =>
   assess(readingsOf(sources), {
     trigger: asked === 'automatic' ? 'automatic' : 'manual',
@@ -113,8 +115,8 @@ export const evidenceOf = (sources: Sources, asked: Asked): Evidence =>
   });
 
 /**
- * The decision for everyone who may start the run, from the readings on. A test shows that the evidence does not depend
- * on who starts the run.
+ * Returns the decision for every possible initiator, starting from the raw readings. A test shows that the evidence
+ * does not depend on the initiator.
  */
 export const decideFor = (sources: Sources, all: readonly Asked[]): Decision[] => {
   const looked = evidenceOf(sources, 'automatic');
@@ -126,7 +128,7 @@ export const decideFor = (sources: Sources, all: readonly Asked[]): Decision[] =
 
 export interface Walked {
   readonly rows: number;
-  /** The number of rows by who started the run and what was decided. */
+  /** The number of rows by initiator and decision. */
   readonly counts: Readonly<Record<string, number>>;
   /** The first few rows whose decision differs from the rules. */
   readonly wrong: readonly object[];

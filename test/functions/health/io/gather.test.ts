@@ -12,7 +12,7 @@ type Purpose = 'outage' | 'publication';
 const gather = ({ ports }: Stage, purpose: Purpose = 'outage', datastore = sessions) =>
   observeDatastore(ports, { here: west, name: 'sessions', datastore, witnessRegion: 'eu-west-1', purpose });
 
-test('a reading asks every source, and changes nothing', async () => {
+test('a reading queries every source and changes nothing', async () => {
   const it = stage();
   expect(await gather(it)).toMatchObject({
     here: west,
@@ -48,7 +48,7 @@ test('the age of the readings counts from the first one', async () => {
   expect(await gather(it)).toMatchObject({ readFrom: now, readAt: now + 3000 });
 });
 
-/** Gathers the readings, and returns what `TouchCache` was asked for. */
+/** Gathers the readings and returns the requests that were sent to `TouchCache`. */
 const orderOf = async (it: Stage, purpose?: Purpose, datastore = sessions) => {
   const orders: TouchRequest[] = [];
   const { functions } = it.ports;
@@ -63,7 +63,7 @@ const orderOf = async (it: Stage, purpose?: Purpose, datastore = sessions) => {
   return orders[0];
 };
 
-test("without a path, the primary's Region is asked for the write alone, and its silence spoils nothing else", async () => {
+test('without a network path, only the write is delegated to the primary Region, and a missing response affects nothing else', async () => {
   const it = stage();
   const asked: unknown[] = [];
   const touch: typeof it.ports.functions.touch = async (name, request, there) => {
@@ -81,7 +81,7 @@ test("without a path, the primary's Region is asked for the write alone, and its
   ]);
 });
 
-test('once data has stopped, the reading of every minute asks the witness and the client alarms too', async () => {
+test('once data has stopped arriving, the reading taken every minute also queries the witness and the client alarms', async () => {
   const { witness, clientAlarms } = await gather(stage(), 'publication');
   expect([witness.size, clientAlarms.length]).toEqual([1, 1]);
 });
@@ -97,7 +97,7 @@ test('in an outage, a test write goes to the published primary, and the local ca
 test.each<[auth: Access['auth'], east: string]>([
   [{ iam: { user: 'app' } }, `for ${east}`],
   [{ secret: { [west]: 'arn:aws:secretsmanager:us-west-2:111122223333:secret:s' } }, `for ${west}`],
-])('with %j, the login for the primary in the other Region has the password %s', async (auth, password) => {
+])('with %j, the credentials for the primary in the other Region have the password %s', async (auth, password) => {
   const order = await orderOf(stage(), 'outage', { ...sessions, access: { tls: true, auth } });
   expect(order?.local?.target.credentials).toEqual({ password: `for ${west}` });
   expect(order?.remote?.target.credentials).toEqual({ password });
@@ -108,7 +108,7 @@ test.each<[who: string, primary: string, published: string, canary: boolean, rem
   ['a PRIMARY that is not published yet', west, east, true, true],
   ['a SECONDARY', east, east, false, true],
   ['a published SECONDARY', east, west, false, true],
-])('before a publication, %s tests a write in its own cache, or through the published primary', async (...row) => {
+])('before a publication, %s tests a write in the local cache, or through the published primary', async (...row) => {
   const [, primary, published, canary, remote] = row;
   const it = stage();
   it.reality.primary = primary;
@@ -130,7 +130,7 @@ test('for a composite client alarm, the alarms in its rule are read too', async 
   expect(clientAlarms).toEqual([{ region: outside, alarm: answered(composite), children: answered([child]) }]);
 });
 
-test('a failed observer is unknown, never dark; a failed journal stops the reading', async () => {
+test('a failed observer is unknown, never unreachable; a failed journal stops the reading', async () => {
   for (const call of ['functions.touch', 'secrets.credentials', 'functions.witness']) {
     const it = stage();
     fails(call)(it);
@@ -148,7 +148,7 @@ test('a failed observer is unknown, never dark; a failed journal stops the readi
 test.each([
   [false, 'every offset is known', probeMemory()],
   [true, 'an offset never moved', probeMemory({ shards: [{ shard: '0', heartbeatCount: 7 }] })],
-  [true, 'Probe has not looked yet', undefined],
+  [true, 'Probe has not run a check yet', undefined],
 ])('the replication lag is read from CloudWatch: %s, if %s', async (read, _, memory) => {
   const it = stage();
   it.ports.journal.probes.clear();

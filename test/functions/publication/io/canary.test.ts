@@ -9,12 +9,12 @@ import { endpointOf, sessions, west } from '../../../support/sessions.ts';
 const takeover = { name: 'sessions-ha.example.internal', region: west, endpoint: endpointOf(west) };
 const observation = primaryLost({ datastore: { ...sessions, dns: { zone: 'Z1', record, ttl: 5, takeover } } });
 
-// The stack of a takeover cannot roll back once the flag is in its bucket.
+// The takeover stack cannot roll back once the flag is in its bucket.
 test.each<[string, Pick<Resolved, 'outcome' | 'cname'>, raised: string[], reasons: string[]]>([
   ['does not exist', { outcome: 'absent' }, [], ['FlagUnseen']],
   ['cannot be resolved', { outcome: 'unknown' }, [], []],
   ['points to the record', { outcome: 'found', cname: record }, ['_canary'], ['FlagUnseen']],
-  ['points to the refuge', { outcome: 'found', cname: takeover.endpoint }, ['_canary'], []],
+  ['points to the takeover Region', { outcome: 'found', cname: takeover.endpoint }, ['_canary'], []],
 ])("if the canary's name %s (%j), the flags %j are raised, and %j is found", async (_, resolved, flags, reasons) => {
   const raised: string[] = [];
   const names = [{ name: `_canary.${takeover.name}`, txt: [], ...resolved }];

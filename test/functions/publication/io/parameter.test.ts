@@ -19,9 +19,9 @@ const write = (it: Stage, value: string) => it.ports.parameters.set(west, endpoi
 test.each<[version: number | string, what: string, before: string | undefined]>([
   [1, 'nothing', undefined],
   [2, 'an older record', canonical(recordOf(east, 1))],
-  [2, 'text that is no record', 'use the other one'],
+  [2, 'text that is not a record', 'use the other one'],
   ['Superseded', 'a record of a higher epoch', canonical(recordOf(east, 6))],
-])('a publication returns %s if the parameter held %s', async (end, _, before) => {
+])('a publication returns %s if the parameter contained %s', async (end, _, before) => {
   const it = stage();
   it.ports.parameters.remove(west, endpointParameter);
   if (before) write(it, before);
@@ -38,9 +38,9 @@ test('a record that is already published is not written again', async () => {
 
 test.each([
   ['ours', 'an older record', [canonical(recordOf(east, 4))]],
-  ['ours', 'our own record, whose answer was lost', [canonical(parameter)]],
+  ['ours', 'our own record, whose response was lost', [canonical(parameter)]],
   ['the highest', 'records of higher epochs', [7, 6].map((counter) => canonical(recordOf(east, counter)))],
-  ['the highest', 'a value by hand for our own cluster', [canonical(recordOf(west, 6, { byHand: true }))]],
+  ['the highest', 'a manually written value for our own cluster', [canonical(recordOf(west, 6, { byHand: true }))]],
   ['ours', 'a foreign host', [canonical(recordOf(east, 7, { primary: 'cache.stranger.example' }))]],
   ['ours', 'a Region without a member', [canonical({ ...parameter, ...ofNoMember })]],
   [
@@ -93,12 +93,12 @@ test('a publication gives up if others keep writing, or if it may not read or wr
   ] as const)
     await expect(publish(it)).rejects.toMatchObject({
       name: 'PublicationFailed',
-      // People who point clients to the endpoint by hand find it in the page.
+      // An operator who points clients to the endpoint manually can find it in the page.
       message: expect.stringMatching(new RegExp(`${why}.*the endpoint is ${endpointOf(west)}`)),
     });
 });
 
-test('the plain parameters are written beside the record if the datastore asks for them', async () => {
+test('the plain parameters are written alongside the record if the datastore asks for them', async () => {
   const it = stage();
   await publish(it, configWith({ plainParameters: true }).datastores.sessions);
   const plain = (member: string) => it.ports.parameters.current(west, `/failover/sessions/${member}`)?.value;
@@ -116,7 +116,7 @@ test('without ecsServices, each publication writes primary and then reader, as c
   expect(await writtenBy(stage(), publication)).toEqual(['endpoint', 'url', 'address', 'primary', 'reader', 'port']);
 });
 
-test('with ecsServices, the hosts are written after the values of a login, and nothing is written twice', async () => {
+test('with ecsServices, the hosts are written after the authentication values, and nothing is written twice', async () => {
   const it = stage();
   const publication = { here: west, datastore: withServices, parameter };
   const written = await writtenBy(it, publication, publication, { ...publication, parameter: recordOf(west, 6) });
@@ -147,12 +147,12 @@ test.each([
   ['without TLS', { primary: 'a.example', reader: 'b.example' }, ['redis://a.example:6379', 'a.example:6379']],
   ['with TLS', { primary: 'a.example', tls: true, port: 6380 }, ['rediss://a.example:6380', 'a.example:6380']],
   ['in cluster mode', { primary: undefined, configuration: 'c.example' }, ['redis://c.example:6379', 'c.example:6379']],
-])('url and address lead to the host that accepts writes, %s', (_, members, values) => {
+])('url and address point to the host that accepts writes, %s', (_, members, values) => {
   const copies = addressCopiesOf({ datastore: withServices, parameter: { ...parameter, ...members } });
   expect(copies.map(({ value }) => value)).toEqual(values);
 });
 
-test('an edited url is no difference while its earlier versions cannot be read, so no repair hides the edit', async () => {
+test('an edited url is not a difference while its earlier versions cannot be read, so no repair hides the edit', async () => {
   const [it, publication] = [stage(), { here: west, datastore: withServices, parameter }];
   await publishParameter(it.ports, publication);
   it.ports.parameters.set(west, '/failover/sessions/url', 'redis://a.example:6379');

@@ -24,7 +24,7 @@ import { calm } from '../../reconcile/io/a-pass.ts';
 
 const day = 86_400;
 
-/** us-west-2 is ready to take over: everything was set up long ago, and rehearsed. */
+/** us-west-2 is ready to take over: everything was set up and rehearsed long ago. */
 const ready = (): Stage => {
   const it = calm({ deployment: 'one/one' });
   const data = metricAlarm('failover-sessions-data-arriving', { recent: [{ at: new Date(ago(60)), value: 1 }] });
@@ -73,7 +73,7 @@ const demanding = (replicas: number) => (it: Stage) => {
   Object.assign(it.ports.clusterSettings, { parametersOf: async () => ({ name: 'global', values }) });
 };
 
-/** What the API of us-east-1 answers about its cluster. */
+/** Sets the response of the us-east-1 API about its cluster. */
 const primaryCache =
   (memberOf: () => Promise<unknown>) =>
   ({ ports }: Stage) =>
@@ -98,7 +98,7 @@ const findingsOf = async (it: Stage) => {
   return (await checkReadiness(it.ports, { settings: it.settings, observation, memory })).findings;
 };
 
-test('a primary has no standby if no other Region answers it, unless that Region was just replaced', async () => {
+test('a primary has no standby if it cannot reach any other Region, unless that Region was just replaced', async () => {
   const reasons = async (it: Stage): Promise<string[]> => {
     it.ports.parameters.set(west, endpointParameter, JSON.stringify(recordOf(west, 2)));
     const readGroup = async (region: string) => (region === west ? answered(groupView(west)) : failed('dark'));
@@ -226,13 +226,13 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
 test.each([
   ['was turned off today', switchedOff('off', 3600)],
   ['has an end', switchedOff(JSON.stringify({ automation: 'off', until: '2026-12-01T00:00:00Z' }), 2 * day)],
-])('a switch that %s is not reported as forgotten', async (_, spoil) => {
+])('an automation switch that %s is not reported as forgotten', async (_, spoil) => {
   const it = ready();
   spoil(it);
   expect(await findingsOf(it)).toEqual([]);
 });
 
-test('a change that may still end by itself is no obstacle', async () => {
+test('a change that may still finish on its own is not a blocker', async () => {
   const it = ready();
   changingFor(6 * 3600 - 1)(it);
   expect(await findingsOf(it)).toEqual([]);
@@ -258,7 +258,7 @@ test('a dry run checks the readiness again, or says that it could not and report
   ]);
 });
 
-test('a primary whose cluster cannot be read begins no difference, and ends none', async () => {
+test('a primary whose cluster cannot be read neither opens nor resolves a difference', async () => {
   const it = ready();
   const observation = await observeOutage(it.ports, it.settings, { datastore: 'sessions', trigger: 'manual' });
   primaryCache(async () => undefined)(it);
@@ -275,7 +275,7 @@ test('an unreadable quota does not hide other findings', async () => {
   expect(await findingsOf(it)).toMatchObject([{ reason: 'NobodyIsPaged' }]);
 });
 
-test('a check that fails keeps only its own finding, so a problem that another check sees solved is over', async () => {
+test('a failed check keeps only its own finding, so another check can still resolve a problem', async () => {
   const it = ready();
   const [solved, unknown] = ['AddressNotStored', 'NobodyIsPaged'].map((reason) => ({ reason, detail: 'earlier' }));
   const observation = await observeOutage(it.ports, it.settings, { datastore: 'sessions', trigger: 'manual' });
@@ -285,14 +285,14 @@ test('a check that fails keeps only its own finding, so a problem that another c
   expect(await readinessNow(it.ports, input as never)).toMatchObject([unknown, { reason: 'CheckFailed' }]);
 });
 
-test('an address is not missed before Probe could store it', async () => {
+test('an address is not reported as missing before Probe has had time to store it', async () => {
   const it = ready();
   changedAt(it, endpointParameter, 60);
   Object.assign(it.ports.journal, { readAddress: async () => undefined });
   expect(await findingsOf(it)).toEqual([]);
 });
 
-test('what a game day has proven ends with the next pass, unless the journal cannot be read', async () => {
+test('a finding that a game day has disproved is resolved in the next pass, unless the journal cannot be read', async () => {
   const it = ready();
   const obstacles = ['NobodyIsPaged', 'PromotionUntried', 'RehearsalOverdue'].map((reason) => ({
     reason,

@@ -21,7 +21,10 @@ export const turn = async (it: Stage, parts: Partial<Pass> = {}): Promise<string
   return reconcileDatastore(it.ports, pass, await observe(it.ports, pass));
 };
 
-/** Lets a minute pass in which `Probe` keeps looking. Data that has begun to arrive goes on while no Region is dark. */
+/**
+ * Advances time by one minute while `Probe` keeps checking. Data that has started to arrive keeps arriving while all
+ * Regions are reachable.
+ */
 export const minuteLater = ({ reality, ports }: Stage): void => {
   reality.now += 60_000;
   const probe = probeMemory({ lookedAt: reality.now });
@@ -39,7 +42,7 @@ export const calm = (settings?: Parameters<typeof stage>[0]): Stage => {
   return it;
 };
 
-/** us-west-2 was promoted, but its run ended before the primary was published. us-east-1 is dark. */
+/** us-west-2 was promoted, but its run ended before the primary was published. us-east-1 is unreachable. */
 export const interrupted = (settings?: Parameters<typeof stage>[0]): Stage => {
   const it = afterCall(stage(settings));
   it.reality.primary = west;

@@ -27,7 +27,7 @@ test('a Region that returns is nudged within seconds', async () => {
   expect([nudges(it), it.reality.now - from]).toEqual([[`nudge ${east}`], 20_000]);
 });
 
-test('a Region that stays dark is left to the next minute, and one that already follows is not nudged', async () => {
+test('a Region that stays unreachable is deferred to the next minute, and one that is already up to date is not nudged', async () => {
   const away = stage();
   await nudgeReturned(away.ports, replaced());
   expect([nudges(away), away.reality.now - now]).toEqual([[], 45_000]);
@@ -38,7 +38,7 @@ test('a Region that stays dark is left to the next minute, and one that already 
   expect([nudges(follows), follows.reality.now]).toEqual([[], now]);
 });
 
-test('after a day, a dark Region is checked only once a minute', async () => {
+test('after a day, an unreachable Region is checked only once a minute', async () => {
   const it = stage();
   await nudgeReturned(it.ports, replaced(ago(25 * 3600)));
   expect(it.reality.now).toBe(now);

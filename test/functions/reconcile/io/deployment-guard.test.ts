@@ -4,7 +4,7 @@ import { judged } from '../../../support/edits.ts';
 import { answered, recordOf } from '../../../support/readings.ts';
 import { east, memberView, sessions, west } from '../../../support/sessions.ts';
 
-/** us-east-1 wants to publish itself, and us-west-2 is published with this host and this deployment. */
+/** us-east-1 is about to publish itself, and us-west-2 is published with this host and this deployment. */
 const publish = (host: string | undefined, deployment: string): Promise<void> => {
   const ports = {
     topology: { readMember: async () => answered(memberView(west, 'PRIMARY')) },
@@ -19,7 +19,7 @@ test('a Region waits while another one publishes the cluster of another configur
   await expect(publish('old-cluster.example', 'old/1')).rejects.toThrow('until both Regions are deployed');
 });
 
-test('a forged host, another version of the code, or a promotion by hand makes no Region wait', async () => {
+test('a forged host, a different code version, or a manual promotion does not make a Region wait', async () => {
   await expect(publish('forged.example', 'new/2')).resolves.toBeUndefined();
   await expect(publish(undefined, 'old/1')).resolves.toBeUndefined();
 });

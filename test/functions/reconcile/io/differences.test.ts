@@ -37,7 +37,7 @@ test('a lasting difference is counted every minute and paged every hour', async 
   expect(it.metrics.filter(({ name }) => name === 'DifferenceFound')).toHaveLength(61);
 });
 
-test('a page that SNS refuses is sent again in the next minute, and the memory is kept', async () => {
+test('a page that SNS rejects is sent again in the next minute, and the memory is kept', async () => {
   const it = stage();
   publishedAs(recordOf(outside, 9, { primary: endpointOf(east) }))(it);
   await minutes(it, 2);
@@ -50,7 +50,7 @@ test('a page that SNS refuses is sent again in the next minute, and the memory i
   expect(it.pages.filter(({ subject }) => !subject.includes('ParameterEdited'))).toHaveLength(1);
 });
 
-test('a difference that may end by itself is paged once, in its third minute', async () => {
+test('a difference that may resolve on its own is paged once, in its third minute', async () => {
   const it = calm();
   turnSwitch('{"automation": "auto", "untill": "tomorrow"}')(it);
   for (const pages of [0, 0, 1, 1]) {
@@ -66,7 +66,7 @@ test('a difference that may end by itself is paged once, in its third minute', a
   expect(it.pages).toHaveLength(1);
 });
 
-test('a single turn that cannot confirm the record of a new primary pages nobody', async () => {
+test("a single pass that cannot confirm a new primary's record does not send a page", async () => {
   const it = calm();
   publishedAs(recordOf(east, 9), east)(it);
   const { topology } = it.ports;
@@ -79,7 +79,7 @@ test('a single turn that cannot confirm the record of a new primary pages nobody
 });
 
 test.each(['OFF', 'maintenance'])(
-  'an outage is paged every hour while the switch has the invalid value %s',
+  'an outage is paged every hour while the automation switch has the invalid value %s',
   async (word) => {
     const it = stage();
     turnSwitch(word)(it);
@@ -104,7 +104,7 @@ test('an invalid acknowledgement is reported within minutes', async () => {
   expect(subjects(it)).toEqual(['AcknowledgementIgnored']);
 });
 
-/** Parameter Store of us-west-2 does not answer for the published record. That of us-east-1 does. */
+/** Parameter Store in us-west-2 does not return the published record, but Parameter Store in us-east-1 does. */
 const ownRecordUnreadable: Change = ({ ports: { parameters } }) => {
   const { read } = parameters;
   const dark = { outcome: 'dark', detail: 'no answer' } as const;
@@ -127,7 +127,7 @@ const asPrimary = async (): Promise<Stage> => {
 test.each<[string, Change]>([
   ['its invalid acknowledgement', ({ ports }) => ports.parameters.set(west, '/failover/sessions/acknowledged', 'yes')],
   ['its unreadable parameter', ownRecordUnreadable],
-])('a primary that takes no writes pages that, and not %s', async (_, happen) => {
+])('a primary that does not accept writes pages about that instead of %s', async (_, happen) => {
   const it = await asPrimary();
   really({ promotion: 'refuses-writes' })(it);
   happen(it);
@@ -135,7 +135,7 @@ test.each<[string, Change]>([
   expect(it.pages.map(({ body }) => body.split('\n')[1])).toEqual([expect.stringMatching(/^Repair the cluster/)]);
 });
 
-test('a new primary that cannot read its parameter pages that, because nothing else says why it is not published', async () => {
+test('a new primary that cannot read its parameter pages about it, because nothing else explains why it is not published', async () => {
   const it = calm();
   really({ primary: west })(it);
   ownRecordUnreadable(it);
@@ -143,7 +143,7 @@ test('a new primary that cannot read its parameter pages that, because nothing e
   expect(subjects(it)).toEqual(['Unreadable']);
 });
 
-test('while the switch is off, no failover is offered to a cache that does not answer', async () => {
+test('while the automation switch is off, no failover is offered to a cache that does not respond', async () => {
   const it = stage();
   turnSwitch('off')(it);
   const { touch } = it.ports.functions;
@@ -173,7 +173,7 @@ test('the page about an ignored outage offers no failover to a cluster that is b
   expect(it.pages[0]?.body).toMatch(/^(?!.*gdf failover).*cannot be promoted.*OutageIgnored/s);
 });
 
-test('while the switch is off, an outage is paged at once and every hour, with the name of who turned it off', async () => {
+test('while automation is off, an outage is paged immediately and every hour, with the name of the operator who turned it off', async () => {
   const it = stage();
   const until = instant(now + 86_400_000);
   turnSwitch(JSON.stringify({ automation: 'off', by: 'ada', until, reason: 'maintenance' }))(it);
@@ -182,7 +182,7 @@ test('while the switch is off, an outage is paged at once and every hour, with t
   expect(it.pages[0]?.body).toContain(
     'but the automation switch is off (by ada, until 2026-11-24 12:00:00 UTC, maintenance)',
   );
-  // An invalid word does not count as a decision to turn automation off, so people are asked to decide.
+  // An invalid value does not count as a decision to turn automation off, so an operator is asked to decide.
   turnSwitch('on')(it);
   await minutes(it, 3);
   expect(subjects(it)).toEqual(['OutageIgnored', expect.stringContaining('outage at')]);
@@ -210,8 +210,8 @@ const off = turnSwitch('off');
 test.each<[string, readonly Change[]]>([
   ['automation acts', []],
   ['the automation switch is at observe', [turnSwitch('observe')]],
-  ['a run of a person is at work', [off, claimedBy(arnOf('run-1'))]],
-  ['the primary is well', [off, ({ reality }) => reality.dark.clear()]],
+  ['a manual run is in progress', [off, claimedBy(arnOf('run-1'))]],
+  ['the primary is healthy', [off, ({ reality }) => reality.dark.clear()]],
 ])('an outage is not reported as ignored if %s', async (_, happen) => {
   const it = stage();
   for (const change of happen) change(it);
@@ -245,7 +245,7 @@ test.each<[string, (since: string) => Change]>([
   ]);
 });
 
-test('if the only record is lost with the primary Region, no page sends people to that Region', async () => {
+test('if the only record is lost with the primary Region, no page directs the operator to that Region', async () => {
   const it = stage();
   it.ports.parameters.set(west, endpointParameter, 'nonsense');
   await minutes(it, 10);
@@ -254,7 +254,7 @@ test('if the only record is lost with the primary Region, no page sends people t
   expect(pages).not.toContain('"failover" state machine in us-east-1');
 });
 
-test('the end of an outage is told once, also if a difference ended before it', async () => {
+test('the end of an outage is reported once, even if a difference was resolved before it', async () => {
   const it = stage();
   turnSwitch('off')(it);
   await minutes(it, 2);

@@ -31,7 +31,7 @@ const toldIn = async (it: Stage, minutes: number): Promise<readonly string[]> =>
   return it.pages.map(({ body }) => body);
 };
 
-test('nobody is paged while the next failover would work', async () => {
+test('no page is sent while the next failover would work', async () => {
   expect(await toldIn(served(), 130)).toEqual([]);
 });
 
@@ -47,13 +47,13 @@ test('a record that could not follow a failover is paged once a day, and once wh
   expect((await toldIn(it, 10)).slice(1)).toEqual([expect.stringContaining('No action is needed')]);
 });
 
-test('a record that names a member which was never published is no conflict', async () => {
+test('a DNS record that points to a member that was never published is not a conflict', async () => {
   const it = served();
   it.ports.records.sets.splice(0, 1, { ...cname, values: [endpointOf(east)] });
   expect((await toldIn(it, 10)).filter((body) => body.includes('RecordConflict'))).toEqual([]);
 });
 
-test('a warning that stands wakes nobody, and does not keep the incident of another difference open', async () => {
+test("an active warning does not open an incident or keep another difference's incident open", async () => {
   const it = calm();
   it.alarms.set(outside, []);
   turnSwitch('nonsense')(it);
@@ -68,7 +68,7 @@ test('a warning that stands wakes nobody, and does not keep the incident of anot
   ]);
 });
 
-test('people are told of a protected record', async () => {
+test('operators are notified of a protected record', async () => {
   const it = served();
   Object.assign(it.ports.records, { protected: async () => [name] });
   expect(await toldIn(it, 3)).toEqual([expect.stringMatching(/RecordConflict: .*protected from changes in Route 53/)]);
@@ -94,7 +94,7 @@ test.each<[reason: string, what: string, spoil: (it: Stage) => unknown]>([
     ({ ports }) => Object.assign(ports.functions, { witness: () => Promise.reject(new Error('x')) }),
   ],
   ['TriggerDisabled', 'the alarm that starts a failover is gone', ({ alarms }) => alarms.delete(west)],
-])('people are told of %s if %s', async (reason, _, spoil) => {
+])('operators are notified of %s if %s', async (reason, _, spoil) => {
   const it = calm();
   spoil(it);
   expect(await toldIn(it, 13)).toEqual([expect.stringContaining(`${reason}: `)]);
@@ -124,7 +124,7 @@ test.each([
   ['ThrottlingException: Rate exceeded', []],
   ['AccessDenied: not authorized', [expect.stringContaining('AccessDenied')]],
 ])(
-  'people are told that a client alarm is unreadable only if they must act on "%s" (case %#)',
+  'operators are told that a client alarm is unreadable only if they must act on "%s" (case %#)',
   async (detail, told) => {
     const it = calm();
     Object.assign(it.ports.monitoring, {
@@ -156,7 +156,7 @@ const subjectsIn = async (it: Stage, minutes: number): Promise<readonly string[]
   return it.pages.slice(known).map(({ subject }) => subject.replace(/^.*: /, ''));
 };
 
-test('a silent shard is paged within 15 minutes, and so is its end, although another finding lasts', async () => {
+test('an unresponsive shard and its recovery are each paged within 15 minutes, even while another finding persists', async () => {
   const it = calm();
   it.alarms.set(outside, []);
   expect(await subjectsIn(it, 2)).toEqual(['ClientAlarmMissing']);
@@ -178,7 +178,7 @@ test('a silent shard is paged within 15 minutes, and so is its end, although ano
   expect(it.pages.at(-1)?.body).toContain('Still open: ClientAlarmMissing.');
 });
 
-test('a check that goes on failing is paged, and hides no other finding', async () => {
+test('a check that keeps failing is paged and does not hide other findings', async () => {
   const it = calm();
   it.alarms.set(outside, []);
   Object.assign(it.ports.subscribers, { count: () => Promise.reject(new Error('denied')) });
@@ -188,7 +188,7 @@ test('a check that goes on failing is paged, and hides no other finding', async 
 test.each([
   ['its Reconcile fails', () => Promise.reject(new Error('throttled'))],
   ['its topic has no subscriber', async () => [{ reason: 'NobodyIsPaged', detail: 'no subscription' }]],
-])('the primary pages for a standby that cannot, because %s', async (_, obstaclesIn) => {
+])('the primary pages on behalf of a standby that cannot, because %s', async (_, obstaclesIn) => {
   const it = served();
   Object.assign(it.ports.functions, { obstaclesIn });
   expect(await subjectsIn(it, 12)).toEqual(['StandbySilent']);

@@ -31,14 +31,14 @@ const sawItselfSecondary: Change = ({ ports }) =>
     secondaryAtEpoch: { counter: 1, region: east },
     attempts: 0,
   });
-/** People promoted us-west-2 in the console; us-east-1 is dark. */
+/** An operator promoted us-west-2 in the console; us-east-1 is unreachable. */
 const promotedByHand = (): Stage => {
   const it = stage();
   it.reality.primary = west;
   sawItselfSecondary(it);
   return it;
 };
-/** us-west-2 is published, and somebody pointed the DNS record elsewhere. */
+/** us-west-2 is published, and someone pointed the DNS record elsewhere. */
 const recordLedElsewhere = (): Stage => {
   const it = afterCall(stage(), { publishedAt: instant(now) });
   unclaimed(it);
@@ -47,7 +47,7 @@ const recordLedElsewhere = (): Stage => {
   return it;
 };
 
-test('without an outage, Reconcile changes nothing, pages nobody, and remembers its own role', async () => {
+test('without an outage, Reconcile changes nothing, does not send a page, and remembers its own role', async () => {
   const it = calm();
   expect(await turn(it)).toBe('settled');
   expect([it.hooks.changes, it.pages, it.started]).toEqual([[], [], []]);
@@ -80,11 +80,11 @@ test('Reconcile finishes the publication of a dead run under its epoch, and free
   expect(it.hooks.changes).toHaveLength(2);
 });
 
-test('Reconcile publishes a promotion by people under a new epoch, even while a run waits for people', async () => {
+test('Reconcile publishes a manual promotion under a new epoch, even while a run is waiting for approval', async () => {
   const it = promotedByHand();
   claimedBy(arnOf('run-1'), { yielding: true })(it);
   expect(await turn(it)).toBe('adopt');
-  // The pass that it starts here pages the move.
+  // The pass that it starts in this Region sends the page about the move.
   expect(it.hooks.changes).toEqual([`accept 2 ${west}`, wrote, led(), `nudge ${west}`]);
   expect(valueIn(it)).toBe(canonical(recordOf(west, 2, { promotedAt: instant(now) })));
   expect(incidentOf(it)).not.toHaveProperty('claim');
@@ -101,7 +101,7 @@ test('the first publication has no time of promotion, and creates the DNS record
   expect(incidentOf(it)).not.toHaveProperty('outage');
 });
 
-test('the first copy of the parameter begins no outage, although Probe has not run yet', async () => {
+test('the first copy of the parameter does not start an outage, even though Probe has not run yet', async () => {
   const it = calm();
   it.ports.parameters.remove(west, endpointParameter);
   it.ports.journal.probes.clear();
@@ -159,24 +159,24 @@ const noted =
   (it) =>
     unclaimed(afterCall(it, parts));
 test.each<[end: string, what: string, happen: Change]>([
-  ['hold', 'the run that noted the call may live', ({ endings }) => endings.clear()],
-  ['hold', 'Step Functions does not say whether it lives', fails('executions.status')],
-  ['RolesUnclear', 'the call was noted in the future', noted({ calledAt: instant(now + 86_400_000) })],
-  ['RolesUnclear', 'the call was noted by Reconcile, which promotes nothing', noted({ owner: 'reconcile/somebody' })],
+  ['hold', 'the run that recorded the call may still be running', ({ endings }) => endings.clear()],
+  ['hold', 'Step Functions does not report whether it is running', fails('executions.status')],
+  ['RolesUnclear', 'the call was recorded in the future', noted({ calledAt: instant(now + 86_400_000) })],
   [
-    'hold',
-    'the call was noted by a run that nobody knows',
-    ({ endings }) => endings.set(arnOf('run-1'), { state: 'gone' }),
+    'RolesUnclear',
+    'the call was recorded by Reconcile, which promotes nothing',
+    noted({ owner: 'reconcile/somebody' }),
   ],
+  ['hold', 'the call was recorded by an unknown run', ({ endings }) => endings.set(arnOf('run-1'), { state: 'gone' })],
   ['finish', 'another run is faster', (it) => it.hooks.before('journal.claim', () => claimedBy(arnOf('run-2'))(it))],
-])('Reconcile comes to %s and publishes nothing if %s', async (end, _, happen) => {
+])('Reconcile results in %s and publishes nothing if %s', async (end, _, happen) => {
   const it = interrupted();
   happen(it);
   expect(await turn(it)).toBe(end);
   expect(it.hooks.changes).toEqual([]);
 });
 
-test('after a separation, people read what remains, even if the DNS record cannot be changed either', async () => {
+test('after a separation, the page lists the remaining steps, even if the DNS record cannot be changed either', async () => {
   const it = interrupted();
   const told = [{ topic: 'held:TargetUnfit', at: instant(ago(100)) }];
   setIncident(it.ports.journal.incidents, {
@@ -196,17 +196,20 @@ test.each([
   [3, 7, 'The cache came back empty. Repopulate it'],
   [500, 7, 'No action is needed'],
   [3, 0, 'No action is needed'],
-])('an outage ends, a cache has %d heartbeats and had %d: people read "%s"', async (count, before, advice) => {
-  const it = calm();
-  const shards = before === 0 ? [] : [{ shard: '0', heartbeatCount: before, keys: 1000 }];
-  it.ports.journal.probes.set('sessions', probeMemory({ shards }));
-  const told = [{ topic: 'held:TargetUnfit', at: instant(ago(100)) }];
-  const outage = { since: instant(ago(300)), servedSince: instant(ago(60)), told, revision: 1 };
-  setIncident(it.ports.journal.incidents, { outage });
-  it.reality.heartbeat = { writtenAt: ago(1), count };
-  await turn(it);
-  expect(it.pages).toMatchObject([{ body: expect.stringContaining(advice) }]);
-});
+])(
+  'when an outage ends and a cache has %d heartbeats but had %d, the page says "%s"',
+  async (count, before, advice) => {
+    const it = calm();
+    const shards = before === 0 ? [] : [{ shard: '0', heartbeatCount: before, keys: 1000 }];
+    it.ports.journal.probes.set('sessions', probeMemory({ shards }));
+    const told = [{ topic: 'held:TargetUnfit', at: instant(ago(100)) }];
+    const outage = { since: instant(ago(300)), servedSince: instant(ago(60)), told, revision: 1 };
+    setIncident(it.ports.journal.incidents, { outage });
+    it.reality.heartbeat = { writtenAt: ago(1), count };
+    await turn(it);
+    expect(it.pages).toMatchObject([{ body: expect.stringContaining(advice) }]);
+  },
+);
 
 /** An outage that lasts for more than an hour. The last run for it was started this many seconds ago. */
 const longOutage = (it: Stage, told: { topic: string; at: string }[], lastRun: number): void => {
@@ -216,7 +219,7 @@ const longOutage = (it: Stage, told: { topic: string; at: string }[], lastRun: n
   it.ports.journal.reconciles.set('sessions', { datastore: 'sessions', sawItselfSecondary: true, ...level });
 };
 
-test('a run that was just started tells people first, also where another Region is preferred', async () => {
+test('a run that has just started gets to page first, even if another Region is preferred', async () => {
   const it = threeStage(third, 4000);
   longOutage(it, [], 900);
   await turn(it);
@@ -233,7 +236,7 @@ test('without the journal, Reconcile fails and changes nothing', async () => {
 test.each([
   ['parameters.write', 'PublicationFailed'],
   ['records.change', 'RecordNotChanged'],
-])('if %s fails, people are told %s and the endpoint, and the next minute continues', async (call, reason) => {
+])('if %s fails, the page reports %s and the endpoint, and the next pass continues', async (call, reason) => {
   const it = interrupted();
   fails(call)(it);
   expect(await turn(it)).toBe(reason);
@@ -260,7 +263,7 @@ test.each<[word: string, what: string, moment: string, changes: readonly string[
   ['off', 'mends the record', 'journal.claim', [], recordLedElsewhere],
   ['off', 'copies a record', 'journal.claim', [], recordToCopy],
   ['off', 'writes plain copies', 'journal.claim', [], copiesToWrite],
-])('a switch that is turned to %s before Reconcile %s stops it until the switch is on again', async (...row) => {
+])('setting the automation switch to %s before Reconcile %s stops it until automation is back on', async (...row) => {
   const [word, , moment, changes, of] = row;
   const it = of();
   it.hooks.after(moment, () => turnSwitch(word)(it));
@@ -275,7 +278,7 @@ test.each<[word: string, what: string, moment: string, changes: readonly string[
   expect(it.hooks.changes.length).toBeGreaterThan(changes.length);
 });
 
-test('a lost journal is rebuilt once every Region names this one as the primary, and people are told', async () => {
+test('a lost journal is rebuilt once every Region reports this one as the primary, and operators are notified', async () => {
   const it = calm();
   it.reality.primary = west;
   for (const region of [east, west]) publishedAs(recordOf(west, 3), region)(it);
@@ -286,7 +289,7 @@ test('a lost journal is rebuilt once every Region names this one as the primary,
   expect(it.pages[0]?.body).toContain('No action is needed');
 });
 
-test('a published epoch that the journal does not know stops every change, and people are told once', async () => {
+test('a published epoch that is missing from the journal blocks every change, and operators are notified once', async () => {
   const it = stage();
   it.reality.primary = west;
   publishedAs(recordOf(west, 3))(it);

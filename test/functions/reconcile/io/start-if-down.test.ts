@@ -32,7 +32,7 @@ test.each<[runs: number, what: string, happen: Change]>([
   [0, 'a run is in progress', claimedBy(arnOf('run-1'))],
   [
     1,
-    'a run only waits for people, and nothing speaks against a promotion',
+    'a run is only waiting for approval, and nothing blocks a promotion',
     claimedBy(arnOf('run-1'), { yielding: true }),
   ],
   [1, 'the run that has the claim is dead', (it) => [claimedBy(arnOf('run-1')), ended].map((happen) => happen(it))],
@@ -40,22 +40,22 @@ test.each<[runs: number, what: string, happen: Change]>([
   [0, 'the automation switch is unreadable', turnSwitch('?')],
   [1, 'the automation switch is at observe: the run decides and reports', turnSwitch('observe')],
   [0, 'data arrives', dataArrives],
-  [0, 'the primary takes writes', ({ reality }) => reality.dark.clear()],
+  [0, 'the primary accepts writes', ({ reality }) => reality.dark.clear()],
   [0, 'this Region is the primary', really({ primary: west })],
   [
     1,
     'it is lost for 19 s: the run watches',
     ({ ports }) => ports.journal.probes.set('sessions', probeMemory({ badSince: ago(19) })),
   ],
-  [1, 'TouchCache cannot tell, and the looks of Probe were bad', fails('functions.touch')],
-])('Reconcile starts this many runs: %d, if %s', async (runs, _, happen) => {
+  [1, 'TouchCache is inconclusive, and the Probe checks failed', fails('functions.touch')],
+])('Reconcile starts %d runs if %s', async (runs, _, happen) => {
   const it = stage();
   happen(it);
   await turn(it);
   expect(startedBy(it)).toEqual(attempts(runs));
 });
 
-test('a run starts as soon as the switch allows it, and the outage counts from its first look', async () => {
+test('a run starts as soon as the automation switch allows it, and the outage counts from its first check', async () => {
   for (const word of ['off', JSON.stringify({ automation: 'off', until: instant(now + 60_000), by: 'ada' })]) {
     const it = stage();
     turnSwitch(word)(it);
@@ -68,7 +68,7 @@ test('a run starts as soon as the switch allows it, and the outage counts from i
   }
 });
 
-test('a failed look does not end the outage, and a failed start does not count as an attempt', async () => {
+test('a failed check does not end the outage, and a failed start does not count as an attempt', async () => {
   const it = stage();
   await turn(it);
   minuteLater(it);

@@ -20,13 +20,13 @@ const told = async (minutes: string): Promise<string> => {
 
 test.each([
   [
-    'a stopped Reconcile is paged once, and so is its end',
+    'a stopped Reconcile and its recovery are each paged once',
     `r${'p'.repeat(30)}rrrr`,
     '8 ReconcileStopped, 34 ReconcileStopped resolved',
   ],
-  ['a few lost passes page nobody, however often', 'rrrpppp'.repeat(5), ''],
-  ['a Region that returns pages nobody', `r${'-'.repeat(30)}pprr`, ''],
-  ['a first deployment pages nobody', 'p'.repeat(20), ''],
+  ['a few lost passes are never paged, even if they recur', 'rrrpppp'.repeat(5), ''],
+  ['a Region that returns does not send a page', `r${'-'.repeat(30)}pprr`, ''],
+  ['a first deployment does not send a page', 'p'.repeat(20), ''],
 ])('%s', async (_, minutes, sent) => {
   expect(await told(minutes)).toBe(sent);
 });

@@ -15,12 +15,15 @@ import { configWith, east, endpointOf, now, sessions, west } from '../../../supp
 import { account, frontWorld } from '../../aws/front-world.ts';
 import { restartJournalTwin, withDates } from './twins.ts';
 
-/** Random moves of a datastore, with the real `Restart` and the sandbox's ECS, and without the rest of a simulated world. */
+/**
+ * Simulates random moves of a datastore with the real `Restart` and the sandbox's ECS, but without the rest of a
+ * simulated world.
+ */
 
 export interface Move {
-  /** `Restart` has said `follows` after some pass. */
+  /** `Restart` reported `follows` after some pass. */
   readonly hasFollowed: boolean;
-  /** It has said so while a task had another host. */
+  /** `Restart` reported `follows` while a task had a different host. */
   readonly isFalse: boolean;
   readonly isRolledBack: boolean;
 }
@@ -32,7 +35,7 @@ interface Options {
 
 export const movesPerSeed = 5;
 
-/** Each move is followed by 1 to 15 minutes, in which something happens to the service about every second minute. */
+/** Each move is followed by 1 to 15 minutes, during which something happens to the service about every two minutes. */
 export const randomMoves = async ({ seed, rollbackRenewsDate }: Options): Promise<readonly Move[]> => {
   const dice = diceFor(seed, 'moves');
   const { clock, ecs, pass, publish, follows } = await settled(rollbackRenewsDate);

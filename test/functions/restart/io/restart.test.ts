@@ -16,7 +16,7 @@ import { restartJournalTwin, withDates } from './twins.ts';
 const listed = (...names: string[]) =>
   configWith({ ecsServices: { [west]: names.map((service) => ({ cluster: 'production', service })) } });
 
-/** `Restart` in us-west-2, after its first pass. Its services are sound, and ECS takes each call. */
+/** Sets up `Restart` in us-west-2 after its first pass. Its services are healthy, and ECS accepts every call. */
 const watching = async (...names: string[]) => {
   const { ports, reality, pages } = stage();
   const services = new Map<string, ServiceView | undefined>(names.map((name) => [name, aService()]));
@@ -95,7 +95,7 @@ test('a host counts only once all plain parameters agree with it', async () => {
   expect(world.calls).toEqual(['web']);
 });
 
-test('a read that lags does not lead a service back to the old host, even if the plain parameters agree with it', async () => {
+test('a stale read does not send a service back to the old host, even if the plain parameters agree with it', async () => {
   const { world, pass, publish } = await watching('web');
   await publish(east, 2);
   await publish(west, 3);
@@ -136,7 +136,7 @@ test('a host outside ElastiCache restarts nothing, although all parameters have 
   expect(world.calls).toEqual(['web']);
 });
 
-test('an edit that is there when the note begins anew is not noted, so its repair restarts nothing', async () => {
+test('an edit that already exists when a new record is started is not recorded, so its repair restarts nothing', async () => {
   const { world, parameters, pass, publish } = await watching('web');
   await publish(east, 2);
   await parameters.write(endpointParameter, JSON.stringify({ ...recordOf(east, 3), primary: foreign }));
@@ -147,7 +147,7 @@ test('an edit that is there when the note begins anew is not noted, so its repai
   expect(world.calls).toEqual([]);
 });
 
-test('one page says that the services follow, when the last rollout has ended', async () => {
+test('a single page reports that the services have the new endpoint, once the last rollout has finished', async () => {
   const { pages, minutes, publish, finish } = await watching('web', 'worker');
   await publish(west, 2);
   await minutes(1);
@@ -184,7 +184,10 @@ test('a move that comes while that page is sent gets a page of its own', async (
   ]);
 });
 
-/** The rollout has ended, and a pass has seen that us-east-1 publishes a newer host. Then that Region goes dark. */
+/**
+ * The rollout has finished, and a pass has detected that us-east-1 publishes a newer host. That Region then becomes
+ * unreachable.
+ */
 const replaced = async () => {
   const watched = await watching('web');
   const { ports, reality, minutes, publish, finish } = watched;
@@ -199,17 +202,17 @@ const replaced = async () => {
   return watched;
 };
 
-test('no page says so while another Region publishes a newer host, nor once that Region is dark', async () =>
+test('the page is not sent while another Region publishes a newer host, or after that Region becomes unreachable', async () =>
   expect((await replaced()).pages).toEqual([]));
 
-test('the page comes once its own Region publishes the host again', async () => {
+test('the page is sent once the local Region publishes the host again', async () => {
   const { pages, minutes, publish } = await replaced();
   await publish(west, 4);
   await minutes(1);
   expect(subjectsOf(pages)).toEqual(['OK: sessions in us-west-2: ECS services have the new endpoint']);
 });
 
-test('the page comes once the other Region answers with the same host', async () => {
+test('the page is sent once the other Region responds with the same host', async () => {
   const { ports, reality, pages, minutes } = await replaced();
   reality.dark.clear();
   ports.parameters.set(east, endpointParameter, JSON.stringify(recordOf(west, 2)));
@@ -217,7 +220,7 @@ test('the page comes once the other Region answers with the same host', async ()
   expect(subjectsOf(pages)).toEqual(['OK: sessions in us-west-2: ECS services have the new endpoint']);
 });
 
-test('a rollback wakes people and is not forced again, and its repair resolves the incident', async () => {
+test('a rollback opens an incident and is not forced again, and its repair resolves the incident', async () => {
   const { world, pages, minutes, publish, finish } = await watching('web', 'worker');
   await publish(west, 2);
   await minutes(1);
@@ -232,7 +235,7 @@ test('a rollback wakes people and is not forced again, and its repair resolves t
   expect(pages.map(({ pager }) => pager.resolves)).toEqual([[], [pages[0]?.pager.opens?.key]]);
 });
 
-test('a task definition that loses the host after a move wakes people in the next pass, and restarts nothing', async () => {
+test('a task definition that loses the host after a move opens an incident in the next pass, and restarts nothing', async () => {
   const { world, pages, minutes, publish, finish } = await watching('web');
   await publish(west, 2);
   await minutes(1);
@@ -252,7 +255,7 @@ test('a task definition that loses the host after a move wakes people in the nex
 });
 
 test.each(['before', 'after'])(
-  'an old deployment that a rollback renews %s the call is not taken for a new one',
+  'an old deployment that a rollback renews %s the call is not mistaken for a new one',
   async (when) => {
     const { world, pages, services, reality, pass, minutes, publish } = await watching('web');
     await publish(west, 2);
@@ -266,7 +269,7 @@ test.each(['before', 'after'])(
   },
 );
 
-test('so is one that was created since the last check', async () => {
+test('a deployment that was created since the last check is not mistaken for a new one either', async () => {
   const { pages, services, reality, pass, minutes, publish } = await watching('web');
   services.set('web', aService({ deployments: [deployed(-5)] }));
   await publish(west, 2);
@@ -289,7 +292,7 @@ test('the parameter url counts once this Region has written it', async () => {
 });
 
 test.each([true, false])(
-  'with reachesOthers %s, the page about a cache in another Region says whether a path is named',
+  'with reachesOthers %s, the page about a cache in another Region says whether a network path is declared',
   async (reachesOthers) => {
     const { world, pages, minutes, publish, finish } = await watching('web');
     const network = {
@@ -313,7 +316,7 @@ test.each([true, false])(
   },
 );
 
-test('a note of release 0.5.0 is completed by the next pass, which restarts nothing', async () => {
+test('a record of release 0.5.0 is completed by the next pass, which restarts nothing', async () => {
   const { world, restartJournal, minutes, publish } = await watching('web');
   await publish(east, 2);
   await minutes(1);
@@ -348,7 +351,7 @@ test.each(['refused', 'dark'] as const)(
   },
 );
 
-test('a service that would not follow is paged after an hour, and so is the end once it is no longer listed', async () => {
+test('a service that would not pick up a new endpoint is paged after an hour, and resolved once it is no longer listed', async () => {
   const { world, pages, services, minutes } = await watching('web', 'worker');
   services.set('worker', undefined);
   await minutes(60);
@@ -369,7 +372,7 @@ test('a pass fails if it cannot read a host, so that the alarm notices', async (
   await expect(pass()).rejects.toThrow('a host could not be read');
 });
 
-test('100 services that read none of their 10 caches fit into the note, and are not noted anew each minute', async () => {
+test('100 services that read none of their 10 caches fit into the record, and are not recorded again each minute', async () => {
   const names = Array.from({ length: 100 }, (_, index) => `web-${index}`);
   const { world, pass, minutes } = await watching(...names);
   const ecsServices = listed(...names).datastores.sessions?.ecsServices;

@@ -4,7 +4,7 @@ import type { RestartJournal } from '../../../../functions/restart-ports.ts';
 import { now } from '../../../support/sessions.ts';
 import { answer } from '../fixtures.ts';
 
-/** What `Restart` needs in memory, besides the ports of `test/support/ports.ts`. */
+/** The in-memory ports that `Restart` needs in addition to those in `test/support/ports.ts`. */
 
 export const restartJournalTwin = (): RestartJournal => {
   let stored: { note: RestartNote; revision: string } | undefined;
@@ -19,7 +19,7 @@ export const restartJournalTwin = (): RestartJournal => {
   };
 };
 
-/** A read also says when its version was written. */
+/** A read also returns the time at which its version was written. */
 export const withDates = (parameters: Parameters, timeOfWrite: () => number): Parameters => {
   const dates = new Map<string, number>();
   return {

@@ -20,8 +20,8 @@ test.each<[state: string, what: string, claim: ReturnType<typeof since>, ending:
   ['ended', 'it ended 60 s ago: its last function may still act', since(600), ended(60)],
   ['dead', 'it ended 61 s ago', since(600), ended(61)],
   ['dead', 'it ended before it took the claim', since(61), ended(3600)],
-  ['unknown', 'Step Functions does not know it, and it may be young', since(180_060), gone],
-  ['dead', 'Step Functions does not know it, and none lasts as long', since(180_061), gone],
+  ['unknown', 'Step Functions does not know it, and it may have just started', since(180_060), gone],
+  ['dead', 'Step Functions does not know it, and it is older than any run can be', since(180_061), gone],
   ['alive', 'it is a Reconcile that began 60 s ago', since(60, 'reconcile/1'), undefined],
   ['dead', 'it is a Reconcile that began 61 s ago: Lambda ended it at 50 s', since(61, 'reconcile/1'), undefined],
 ])('the owner of a claim is %s if %s', async (state, _, claim, ending) => {
@@ -29,10 +29,10 @@ test.each<[state: string, what: string, claim: ReturnType<typeof since>, ending:
 });
 
 test.each<[state: string, what: string, call: ReturnType<typeof since>, ending: Ending]>([
-  ['dead', 'was at work then, and ended', since(600), ended(300)],
+  ['dead', 'was in progress then, and ended', since(600), ended(300)],
   ['unknown', 'had ended long before', since(60), ended(3600)],
   ['unknown', 'is not known to Step Functions, however long ago', since(100 * 86_400), gone],
-])('the run that noted a call is %s if it %s', async (state, _, call, ending) => {
+])('the run that recorded a call is %s if it %s', async (state, _, call, ending) => {
   expect(await ownerState(stageWith(ending).ports, call, 'call')).toBe(state);
 });
 

@@ -14,7 +14,10 @@ import { account, frontWorld } from '../../aws/front-world.ts';
 
 const parameter = asReported({ primaryRegion: east, primary: endpointOf(east), port: 6379 } as PublishedEndpoint);
 
-/** Checks from us-west-2 with the real adapter, at a full five minutes. Both caches and the secret begin with `old`. */
+/**
+ * Runs checks from us-west-2 with the real adapter, starting on a five-minute boundary. Both caches and the secret
+ * start with the password `old`.
+ */
 const setUp = ({ adapter = keepingSecrets, auth }: { adapter?: typeof secrets; auth?: Access['auth'] } = {}) => {
   const manager = createSecretsManager({ clock: realClock, account });
   const store = (value: string) => manager.putSecret(west, 'sessions', value);
@@ -57,7 +60,7 @@ test.each([
   [0, 300, 2],
   [299, 300, 2],
 ])(
-  'periodic checks at %i s and %i s after a full five minutes read the secret %i times',
+  'periodic checks at %i s and %i s after a five-minute boundary read the secret %i times',
   async (first, next, count) => {
     const { state, check, reads } = setUp();
     for (state.seconds of [first, next]) await check();
@@ -65,7 +68,7 @@ test.each([
   },
 );
 
-test('a run reads the secret for each check, and so does whoever asks a periodic function for credentials', async () => {
+test('the secret is read for every check in a run, and whenever a periodic function is asked for credentials', async () => {
   const run = setUp({ adapter: secrets });
   await run.check();
   await run.check();
@@ -78,14 +81,14 @@ test('a run reads the secret for each check, and so does whoever asks a periodic
 });
 
 test.each([
-  ['the own cache', { local: ['new'], remote: ['old', 'new'] }, {}],
+  ['the local cache', { local: ['new'], remote: ['old', 'new'] }, {}],
   ['the primary', { local: ['old', 'new'], remote: ['new'] }, {}],
   [
     'the primary, in a write that its own Region makes,',
     { local: ['old', 'new'], remote: ['new'] },
     { delegate: true },
   ],
-])('if %s refuses the kept password, the same check succeeds with the new one', async (_, taken, order) => {
+])('if %s rejects the cached password, the same check succeeds with the new one', async (_, taken, order) => {
   const { state, store, check } = setUp();
   await check(order);
   store('new');
@@ -96,7 +99,7 @@ test.each([
   expect(state.tried).toEqual(['old', 'old', 'new', 'new']);
 });
 
-test('a password that is refused, and still in the secret, is reported by the first check and tried once', async () => {
+test('a password that is rejected, and still in the secret, is reported by the first check and tried once', async () => {
   const { state, check } = setUp();
   await check();
   state.local = ['new'];
@@ -104,7 +107,7 @@ test('a password that is refused, and still in the secret, is reported by the fi
   expect(state.tried).toEqual(['old', 'old']);
 });
 
-test('a secret that became unreadable is noticed when its five minutes end', async () => {
+test('a secret that became unreadable is detected when its five-minute cache period ends', async () => {
   const { state, store, check } = setUp();
   await check();
   store('{"password": ');
@@ -113,14 +116,14 @@ test('a secret that became unreadable is noticed when its five minutes end', asy
   expect(await check()).toMatchObject({ outcome: 'unknown', detail: expect.stringContaining('only the AUTH token') });
 });
 
-test('in an outage, a check knows no more than a run would: an unreadable secret is noticed at once, and stays so', async () => {
+test('in an outage, a check does not use cached credentials: an unreadable secret is detected immediately and stays unreadable', async () => {
   const { state, store, check } = setUp();
   await check();
   store('{"password": ');
   for (state.isPrimaryLost of [true, false]) expect(await check()).toMatchObject({ outcome: 'unknown' });
 });
 
-test('an IAM token is signed anew for each check', async () => {
+test('an IAM token is signed again for each check', async () => {
   const { state, check } = setUp({ auth: { iam: { user: 'failover' } } });
   for (state.seconds of [0, 10]) await check();
   expect(state.tried).toEqual([expect.stringContaining('T120000Z'), expect.stringContaining('T120010Z')]);
