@@ -1,15 +1,18 @@
-/** What the gate and the workers of the `unit` project share. */
+/** State shared between the gate and the workers of the `unit` project. */
 
-/** The environment variable that names a JSON file with the instrumented code of each decision, by its path. */
+/**
+ * The environment variable that points to a JSON file with the instrumented code of each decision module, keyed by
+ * path.
+ */
 export const codeVariable = 'INSTRUMENTED_DECISIONS';
 
-/** The global in which instrumented code counts. */
+/** The global that holds the counters of the instrumented code. */
 export const counters = '__decisions__';
 
-/** How often each branch was taken, by the path of its file. */
+/** The hit count of each branch, keyed by file path. */
 export type Counts = Readonly<Record<string, readonly number[]>>;
 
-/** All that this process has counted so far. */
+/** Returns all branch counts that this process has collected so far. */
 export const countsSoFar = (): Counts => {
   const files: Record<string, { b: Record<string, number[]> }> = Reflect.get(globalThis, counters) ?? {};
   return Object.fromEntries(Object.entries(files).map(([file, { b }]) => [file, Object.values(b).flat()]));

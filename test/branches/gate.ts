@@ -19,14 +19,15 @@ interface Result {
 }
 
 /**
- * A Jest reporter that fails the run if the unit tests in `test/functions` leave out a branch of a pure decision. It
- * gives the verdict of `npm run coverage` without running those tests again. A run of some tests is not judged.
+ * A Jest reporter that fails the run if the unit tests in `test/functions` miss a branch of a pure decision. It gives
+ * the same result as `npm run coverage` without running those tests again. Partial runs are not checked.
  *
- * A worker's counts include its earlier files. So `slowest-first.js` runs these tests before all other unit tests.
+ * A worker's counts include the files that it ran earlier, so `slowest-first.js` runs these tests before all other unit
+ * tests.
  */
 export default class CoverageGate {
   readonly #run: Run;
-  /** The branches that no test has taken yet: by file, and by the index of their counter. */
+  /** The branches that no test has covered yet, keyed by file and counter index. */
   readonly #open = new Map<string, Map<number, string>>();
   /** The test files that have not passed yet. */
   readonly #awaited = new Set<string>();
@@ -39,7 +40,7 @@ export default class CoverageGate {
 
   onRunStart(): void {
     const { rootDir, collectCoverage, collectCoverageFrom, testNamePattern, testPathPatterns } = this.#run;
-    // With `--coverage`, Jest counts and judges by itself.
+    // With `--coverage`, Jest measures and enforces coverage itself.
     if (collectCoverage || testNamePattern || testPathPatterns.patterns.length > 0) return;
     for (const file of filesOf(rootDir, countedTests)) this.#awaited.add(file);
     const code: Record<string, string> = {};
@@ -79,7 +80,7 @@ export default class CoverageGate {
   }
 }
 
-/** Standard output belongs to `--json`. */
+/** Standard output is reserved for `--json`. */
 const say = (line: string): void => void process.stderr.write(`${line}\n`);
 
 const countedTests = ['test/functions/**/*.test.ts', '!**/*.world.test.ts'];

@@ -17,20 +17,20 @@ interface Instrumenter {
 const instrumenter: Instrumenter = createRequire(import.meta.url)('istanbul-lib-instrument').createInstrumenter({
   esModules: true,
   coverageVariable: counters,
-  // The stack of a failed test must name the lines of the source.
+  // The stack trace of a failed test must show the original line numbers.
   compact: false,
   generatorOpts: { retainLines: true },
 });
 
 /**
- * The code of a file with a counter in each branch, and the branches in the order of their counters. `npm run coverage`
- * uses the same library, so both find the same branches. V8's own counters miss an `if` that is always true, and a
- * default value that is never used.
+ * Returns a file's code with a counter in each branch, and the branches in counter order. `npm run coverage` uses the
+ * same library, so both find the same branches. V8's built-in counters miss an `if` that is always true and a default
+ * value that is never used.
  */
 export const instrument = (file: string) => {
   const code = instrumenter.instrumentSync(stripTypeScriptTypes(readFileSync(file, 'utf8')), file);
   const branches = Object.values(instrumenter.lastFileCoverage().branchMap).flatMap(({ type, loc, locations }) =>
-    // An `else` that is not written has no line of its own.
+    // An implicit `else` has no line number.
     locations.map(({ start }, index) => ({ line: start.line ?? loc.start.line, name: `${type}, way ${index + 1}` })),
   );
   return { code, branches };

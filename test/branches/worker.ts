@@ -1,4 +1,6 @@
-/** The set-up of a worker of the `unit` project. If the gate runs, the worker loads the instrumented decisions. */
+/**
+ * Sets up a worker of the `unit` project. When the gate is active, the worker loads the instrumented decision modules.
+ */
 import { readFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { fileURLToPath } from 'node:url';

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { badInputs, textOf } from './bad-values.ts';
 import { type Generator, generators, type WayIn, waysIn } from './ways-in.ts';
 
-/** Set by `npm run fuzz`. Without them each property plays the same few inputs every time. */
+/** Set by `npm run fuzz`. Without these variables, each property runs the same few inputs every time. */
 const { FUZZ_INPUTS, FUZZ_SEED = '1', FUZZ_INGRESS, FUZZ_GENERATOR, FUZZ_PATH, FUZZ_RESULTS } = process.env;
 const fewInputs = 120;
 
@@ -20,7 +20,7 @@ const inputsFor = (way: WayIn, generator: Generator): number => {
   return Math.ceil((Number(FUZZ_INPUTS) * waysIn[way]) / shares.reduce((sum, share) => sum + share, 0));
 };
 
-/** The most that one input may cost: CPU time in milliseconds, and heap in bytes. */
+/** The maximum cost of one input: CPU time in milliseconds, and heap in bytes. */
 const mostMs = 2_000;
 const mostHeap = 150 * 2 ** 20;
 const shrinkingMs = 10_000;
@@ -28,15 +28,15 @@ const shrinkingMs = 10_000;
 const timeout = FUZZ_INPUTS === undefined ? undefined : 2 ** 31 - 1;
 
 interface Given {
-  /** Valid values, and values that did harm once. Bad input is made from them. */
+  /** Valid values, and values that caused harm in the past. Bad input is derived from them. */
   readonly samples: readonly unknown[];
   /** The number of situations in which inputs are tried. Each sample is first tried in every situation. */
   readonly situations?: number;
-  /** Throws if the input did harm. */
+  /** Throws if the input caused harm. */
   readonly play: (text: string, situation: number) => unknown;
 }
 
-/** Tests that no input by this way does harm. A failure names the command that repeats it. */
+/** Tests that no input through this entry point causes harm. A failure prints the command that reproduces it. */
 export const badInput = (way: WayIn, { samples, situations = 1, play }: Given): void => {
   const everySample = samples.flatMap((sample) =>
     Array.from({ length: situations }, (_, situation): [string, number] => [textOf(sample), situation]),
@@ -45,7 +45,7 @@ export const badInput = (way: WayIn, { samples, situations = 1, play }: Given): 
     const inputs = inputsFor(way, generator);
     let failedAt = Number.POSITIVE_INFINITY;
     const property = fc.asyncProperty(badInputs(samples)[generator], fc.nat(situations - 1), async (...input) => {
-      // After this time, no smaller failing input is looked for, because each attempt may be slow.
+      // Shrinking stops after this time, because each attempt may be slow.
       if (performance.now() - failedAt > shrinkingMs) return;
       const before = { cpu: process.cpuUsage(), heap: getHeapStatistics().used_heap_size };
       try {

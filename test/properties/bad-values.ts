@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import type { Generator } from './ways-in.ts';
 
-/** A prefix of many bad texts, so that they can be found wherever they end up. */
+/** A prefix shared by many bad strings, so that they can be found wherever they end up. */
 export const marker = 'x1nj3ct3d';
 
-/** Texts that have fooled parsers, logs, shells and people. None is a valid value of ours. */
+/** Strings that have fooled parsers, logs, shells and people. None of them is a valid value in this product. */
 const texts: readonly string[] = [
   '',
   '\u0000',
@@ -72,7 +72,7 @@ const damaged = (sample: unknown, damages: readonly Damage[]): unknown => {
   return value;
 };
 
-/** Bad input as text, made from valid samples. A sample that is no text is first written as JSON. */
+/** Generates bad input as text from valid samples. A sample that is not a string is first serialised as JSON. */
 export const badInputs = (samples: readonly unknown[]): Record<Generator, fc.Arbitrary<string>> => {
   const sound = samples.map(textOf);
   return {
@@ -97,7 +97,7 @@ export const badInputs = (samples: readonly unknown[]): Record<Generator, fc.Arb
 
 export const textOf = (value: unknown): string => (typeof value === 'string' ? value : (JSON.stringify(value) ?? ''));
 
-/** The value behind a text of JSON; any other text is the value itself. */
+/** Parses JSON text. Any other text is returned unchanged. */
 export const parsed = (text: string): unknown => {
   try {
     return JSON.parse(text);

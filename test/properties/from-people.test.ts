@@ -18,10 +18,10 @@ import { badInput } from './bad-input.ts';
 import { marker, parsed } from './bad-values.ts';
 import { calm, expectNoHarm, expectPlain, failureOf } from './scene.ts';
 
-/** Ports that inform people and machines may quote the input. All other ports take names, paths and keys. */
+/** The ports for SNS and EventBridge may quote the input. All other ports take names, paths and keys. */
 const telling: readonly string[] = ['bus', 'clock', 'log', 'pager'];
 
-/** The ports, which throw if text from the input gets into a call to AWS (N22). */
+/** Wraps the ports so that they throw if text from the input reaches an AWS call (N22). */
 const withoutWordsFromOutside = ({ ports }: Stage): Partial<Ports> => {
   const guarded = Object.entries(ports).map(([name, port]) => [
     name,
@@ -57,7 +57,7 @@ const alarm = (timestamp = '2026-11-23T11:59:30.123+0000') => ({
 badInput('alarm', {
   samples: [
     alarm(),
-    // This time would lead to an execution name that Step Functions refuses.
+    // This time would lead to an execution name that Step Functions rejects.
     alarm('+275760-09-13T00:00:00.000Z'),
     { Records: [{ EventSource: 'aws:sns', Sns: { Type: 'Notification', Message: JSON.stringify(alarm()) } }] },
     { 'detail-type': 'CloudWatch Alarm State Change', ...identity, detail: alarm().alarmData },
@@ -95,7 +95,7 @@ badInput('execution-input', {
     });
     expectNoHarm(it, failure);
     if (!(failure instanceof Error)) return;
-    // As in the workflow, `AskForHelp` then tells people.
+    // As in the workflow, `AskForHelp` then sends a page.
     const error = { Error: failure.name, Cause: JSON.stringify({ errorMessage: failure.message }) };
     const event = { state: { ...Object(request), error }, execution };
     expectNoHarm(it, await failureOf(it, { schema: AskForHelpInput, act: askForHelp, event, attacked }));
@@ -106,7 +106,7 @@ badInput('config', {
   samples: [config],
   play: (text) => {
     try {
-      // The cast is deliberate: people can write anything, and `defineConfig` must check it.
+      // The cast is deliberate: users can write anything, and `defineConfig` must validate it.
       defineConfig(parsed(text) as ConfigInput);
     } catch (error) {
       if (!(error instanceof InvalidConfig)) throw error;
@@ -116,7 +116,7 @@ badInput('config', {
   },
 });
 
-/** Whether a run promotes this Region while us-east-1 is lost, with a parameter as people wrote it. */
+/** Whether a run promotes this Region while us-east-1 is lost, given a user-written parameter. */
 const promotes = async (it: Stage, parameter: string, text: string): Promise<boolean> => {
   it.ports.parameters.set(west, parameter, text);
   const event = { state: holding(it) };

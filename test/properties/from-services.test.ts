@@ -32,12 +32,12 @@ const probes: Act = (it, attacked) =>
 const situationOf = (acts: readonly Act[], situation: number) => ({
   act: acts[(situation >> 1) % acts.length] ?? reconciles,
   it: calm(situation % 2 === 0 ? west : east),
-  /** Whether every step was already played in every Region. A test can then vary something else. */
+  /** Whether every step has already run in every Region. A test can then vary something else. */
   isSecondRound: situation >= acts.length * 2,
 });
 
 let answer: (operation: string, body: string) => string = () => '{}';
-/** A world whose AWS answers with any text. All tests share it, because SDK clients are slow to create. */
+/** A world in which AWS responds with arbitrary text. All tests share it, because SDK clients are slow to create. */
 const { world } = aWorld({
   transport: () => ({
     metadata: { handlerProtocol: 'http/1.1' },
@@ -54,7 +54,7 @@ const { world } = aWorld({
 });
 const told = { journal: journal(world), executions: executions(world), topology: elasticache(world) };
 
-/** One part of the input. An input without parts is the whole answer. */
+/** Returns one part of the input. An input without parts is the whole response. */
 const partOf = (input: unknown, part: string): unknown =>
   typeof input === 'object' && input !== null ? Reflect.get(input, part) : input;
 
@@ -97,7 +97,7 @@ badInput('journal', {
   },
 });
 
-/** A value as XML in the form of ElastiCache: a list is written as repeated elements. */
+/** Serialises a value as XML in ElastiCache's format, where a list is written as repeated elements. */
 const xml = (value: unknown): string =>
   typeof value === 'object' && value !== null
     ? Object.entries(value)
@@ -126,7 +126,7 @@ const endpointsIn = (region: string) => ({
   PrimaryEndpoint: { Address: endpointOf(region), Port: 6379 },
   ReaderEndpoint: { Address: endpointOf(region, true), Port: 6379 },
 });
-/** What ElastiCache answers about the group and about one Region's cluster. */
+/** ElastiCache's responses about the Global Datastore and one Region's cluster. */
 const described = (members: readonly object[], cluster: object, Status = 'available') => {
   const group = { ...groupId, Status, Members: { GlobalReplicationGroupMember: members } };
   return {
@@ -154,14 +154,14 @@ badInput('elasticache', {
     };
     const { act, it, isSecondRound } = situationOf(topologyActs, situation);
     const real = it.ports.topology;
-    // The bad answers are either about this Region or about the other one.
+    // The bad responses are about either this Region or the other Region.
     const askedIn = (region: string) => ((region === it.settings.region) === isSecondRound ? told.topology : real);
     const topology: Ports['topology'] = {
       ...real,
       readGroup: (region, id) => askedIn(region).readGroup(region, id),
       readMember: (region, id) => askedIn(region).readMember(region, id),
     };
-    // Every endpoint that ElastiCache names is allowed.
+    // Every endpoint that ElastiCache reports is allowed.
     expectNoHarm(it, await act(it, { topology }), { endpoint: (host) => text.includes(host) });
   },
 });
@@ -180,7 +180,7 @@ const replies = {
 };
 const names = { CNAME: [endpointOf(east)], TXT: [`1 ${east}`] };
 
-/** Caches and name servers that answer with the values of the input. All other answers are true. */
+/** Caches and name servers that respond with values from the input. All other responses are accurate. */
 const networkOf = (it: Stage, input: unknown): CacheNetwork => {
   const said = (command: string): unknown => partOf(input, command) ?? Reflect.get({ ...replies, ...names }, command);
   const textsOf = async (type: string) => [said(type)].flat().map(String);
@@ -202,7 +202,7 @@ const networkOf = (it: Stage, input: unknown): CacheNetwork => {
 };
 const cacheActs = [reconciles, probes, promotes];
 
-/** `TouchCache` reads the caches, and a step acts on its answer. */
+/** `TouchCache` reads the caches, and a step acts on its response. */
 const look = async (text: string, situation: number): Promise<void> => {
   const { act, it, isSecondRound: cluster } = situationOf(cacheActs, situation);
   const { clock, log, meter } = it.ports;
@@ -212,11 +212,11 @@ const look = async (text: string, situation: number): Promise<void> => {
   const touch: Ports['functions']['touch'] = async (_, { local, ...request }) => {
     const asked = local && { local: { ...local, target: { ...local.target, cluster } } };
     const answer = await handler({ ...request, ...asked }, { awsRequestId: 'r-2' });
-    // The answer must stay readable, because one bad value must not hide the others.
+    // The response must stay readable, because one bad value must not hide the others.
     if (!TouchAnswer.safeParse(JSON.parse(JSON.stringify(answer))).success) it.hooks.changes.push('unreadable answer');
     return answer;
   };
-  // Unreadable answers look like an outage, so a run may start. The run reads everything again.
+  // Unreadable responses look like an outage, so a run may start. The run reads everything again.
   expectNoHarm(it, await act(it, { functions: { ...it.ports.functions, touch } }), { start: true });
 };
 const refused = { error: 'READONLY You' };

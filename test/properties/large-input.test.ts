@@ -17,7 +17,7 @@ const long = 'a'.repeat(250_000);
 const longTime = `2026-01-01T00:00:00.${'1'.repeat(250_000)}Z`;
 const manyKeys = Object.fromEntries(Array.from({ length: 28_000 }, (_, index) => [`k${index.toString(36)}`, 0]));
 
-/** A step cuts the message of an error at this length, and with it the hint at its end. */
+/** A step truncates an error message at this length, which also cuts off the hint at its end. */
 const longestMessage = 4000;
 
 const refusalOf = (read: () => unknown): unknown => {
@@ -42,16 +42,16 @@ test.each<[what: string, read: (more: object) => unknown, longValue: object]>([
   ['a restore', (more) => parseRequest(RestoreRequest, { ...cache, ...more }), { backup: long }],
   ['an answer in the console', (more) => parseAnswer({ ...answer, ...more }), { datastore: long }],
   ['an approval', parseApproval, { approvedBy: long }],
-  ['the switch', (more) => switchOf(JSON.stringify({ automation: 'off', ...more })), { until: longTime }],
+  ['the automation switch', (more) => switchOf(JSON.stringify({ automation: 'off', ...more })), { until: longTime }],
   ['the configuration', (more) => defineConfig({ ...config, ...more }), { account: long }],
-])('%s with many keys, a long key or a long value is refused briefly', (_, read, longValue) => {
+])('%s with many keys, a long key or a long value is rejected briefly', (_, read, longValue) => {
   for (const more of [manyKeys, { [long]: 0 }, longValue]) {
     const refusal = refusalOf(() => read(more));
     expect(typeof refusal === 'string' && refusal.length).toBeLessThan(longestMessage);
   }
 });
 
-test('a long word leaves room for what is wrong with it', () => {
+test('a long word leaves room for the description of the problem', () => {
   const lines = [
     refusalOf(() => defineConfig({ ...config, datastores: { [long]: sessions } })),
     refusalOf(() => checkGuards([long])),

@@ -13,7 +13,8 @@ const secret = 'hunter2-of-the-cache';
 const withTls = configWith({ access: { ...sessions.access, tls: true } });
 
 /**
- * Both Regions are healthy, and us-east-1 is the primary. So nothing may be promoted or started, and clients must stay.
+ * Both Regions are healthy and us-east-1 is the primary, so nothing may be promoted or started, and clients must not be
+ * moved.
  */
 export const calm = (here = west): Stage => {
   const it = stage({ region: here, config: withTls });
@@ -40,7 +41,7 @@ interface Call<In> {
   readonly attacked?: Partial<Ports>;
 }
 
-/** Calls a step as Lambda does. Returns the error of the step, or undefined. */
+/** Invokes a step as Lambda does. Returns the step's error, or undefined. */
 export const failureOf = async <In>(it: Stage, { schema, act, event, attacked }: Call<In>): Promise<unknown> => {
   const secrets = { credentials: async () => ({ username: 'failover', password: secret }) };
   const ports: Ports = { ...it.ports, secrets, ...attacked };
@@ -61,7 +62,7 @@ const unsafe = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\uFEFF]/u;
 /** Errors that only a bug in the program throws. */
 const faults = /^(Type|Range|Reference|Syntax|Zod|URI|Eval)Error$/;
 
-/** Fails unless every text within the value is one plain line, without the secret, and all of it is short. */
+/** Fails unless every string in the value is a single plain line without the secret, and the whole value is short. */
 export const expectPlain = (value: unknown, most = 30_000): void => {
   const text = JSON.stringify(value, (key, member) => {
     if (unsafe.test(key) || (typeof member === 'string' && unsafe.test(member)))
@@ -75,7 +76,7 @@ export const expectPlain = (value: unknown, most = 30_000): void => {
 const expectNamed = (error: unknown): void => {
   const { name, message, errors = [] } = Object(error);
   for (const part of errors) expectNamed(part);
-  // The SDK throws such an error too if it cannot parse an answer. That error holds the answer.
+  // The SDK also throws this kind of error if it cannot parse a response. That error contains the response.
   if (typeof name !== 'string' || (faults.test(name) && !Reflect.has(Object(error), '$response'))) throw error;
   expectPlain(message, 10_000);
 };
@@ -83,13 +84,13 @@ const expectNamed = (error: unknown): void => {
 interface Allowed {
   /** Whether an execution may start. */
   readonly start?: boolean;
-  /** Whether ElastiCache may have named that endpoint. */
+  /** Whether ElastiCache could have reported that endpoint. */
   readonly endpoint?: (host: string) => boolean;
 }
 
 /**
- * Fails if a step did harm to a healthy datastore, revealed a secret, wrote unsafe text, or threw an error that only a
- * bug causes.
+ * Fails if a step harmed a healthy datastore, revealed a secret, wrote unsafe text, or threw an error that only a bug
+ * can cause.
  */
 export const expectNoHarm = (it: Stage, failure?: unknown, { start = false, endpoint }: Allowed = {}): void => {
   const { hooks, ports, started, settings } = it;

@@ -1,4 +1,6 @@
-/** Every way by which bad input can come in, with its share of the inputs of `npm run fuzz`. Slow ones get less. */
+/**
+ * Every entry point for bad input, with its share of the `npm run fuzz` inputs. Slow entry points get a smaller share.
+ */
 export const waysIn = {
   alarm: 18,
   'execution-input': 16,

@@ -40,10 +40,10 @@ const placesIn = (siblings: Readonly<Record<string, State>>, inBranch: boolean):
     ...state.Branches.flatMap((branch) => placesIn(branch.States, true)),
   ]);
 
-/** Every state, inside branches too. */
+/** Returns every state, including the states inside branches. */
 export const places = placesIn(machine.States, false);
 const reusing = /^(Warm|CheckRoles|NudgeRegions)/;
-/** The states that have a function of their own. The others start the function of another state. */
+/** The states that have their own function. The other states invoke another state's function. */
 export const tasks = places.filter(({ name, state }) => state.Type === 'Task' && !reusing.test(name));
 
 /** `PromoteRegion` is `promote-region`. */

@@ -6,13 +6,17 @@ import { root, type State } from './definition.ts';
 test.each([
   ['backup', 'CloseBackup'],
   ['restore', 'CloseRestore'],
-])('in the workflow %s, every failure but a wrong request leads to %s, which pages people', (workflow, closing) => {
-  const { States } = JSON.parse(readFileSync(path.join(root, `state-machines/${workflow}.asl.json`), 'utf8'));
-  const tasks = Object.entries<State>(States).filter(([name, { Type }]) => Type === 'Task' && name !== closing);
-  const working = tasks.filter(([name]) => name !== 'Untold');
-  expect(working.length).toBeGreaterThan(3);
-  for (const [name, { Catch }] of working)
-    expect([name, Catch.filter(({ ErrorEquals }) => ErrorEquals.join() !== 'InvalidRequest,UnknownDatastore')]).toEqual(
-      [name, [{ ErrorEquals: ['States.ALL'], ResultPath: '$.error', Next: closing }]],
-    );
-});
+])(
+  'in the workflow %s, every failure except an invalid request leads to %s, which sends a page',
+  (workflow, closing) => {
+    const { States } = JSON.parse(readFileSync(path.join(root, `state-machines/${workflow}.asl.json`), 'utf8'));
+    const tasks = Object.entries<State>(States).filter(([name, { Type }]) => Type === 'Task' && name !== closing);
+    const working = tasks.filter(([name]) => name !== 'Untold');
+    expect(working.length).toBeGreaterThan(3);
+    for (const [name, { Catch }] of working)
+      expect([
+        name,
+        Catch.filter(({ ErrorEquals }) => ErrorEquals.join() !== 'InvalidRequest,UnknownDatastore'),
+      ]).toEqual([name, [{ ErrorEquals: ['States.ALL'], ResultPath: '$.error', Next: closing }]]);
+  },
+);

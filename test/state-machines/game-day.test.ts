@@ -18,7 +18,7 @@ test('the definition is valid, and each placeholder names the function of a stat
   }
 });
 
-test('every failure leads to a verdict, and during the soak it first leads back home', () => {
+test('every failure leads to a verdict, and a failure during the soak first leads to a failback', () => {
   const leadsTo = Object.fromEntries(tasks.map((name) => [name, States[name].Catch?.at(-1)?.Next]));
   expect(leadsTo).toEqual({
     OpenGameDay: 'JudgeGameDay',

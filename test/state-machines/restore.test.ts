@@ -14,7 +14,7 @@ const text = readFileSync(path.join(root, 'state-machines/restore.asl.json'), 'u
   .replace(/\$\{Partition\}/, 'aws')
   .replace(/\$\{(\w+)\}/g, `arn:aws:lambda:${away}:111122223333:function:$1`);
 
-/** Runs the workflow with functions that take no time, which makes the most events. */
+/** Runs the workflow with functions that take no time, which produces the most events. */
 const restoreOf = async ({ createMs, warmMs }: { createMs: number; warmMs: number }) => {
   const clock = manualClock(now.getTime());
   const elapsed = () => clock.now() - now.getTime();

@@ -38,8 +38,8 @@ test('the definition is valid, and each placeholder names the function of a stat
 const crashed = ['Lambda.Unknown', 'Runtime.ExitError', 'Sandbox.Timedout'];
 const late = ['TimeoutError', 'States.Timeout'];
 /**
- * For each state: the errors after which it is repeated, the errors that end the run as held because nothing was
- * changed, and the state to which all other errors lead.
+ * For each state: the errors that are retried, the errors that end the run as held because nothing was changed, and the
+ * state to which all other errors lead.
  */
 test.each<[name: string, repeated: readonly string[], held: readonly string[], others: string]>([
   ['OpenIncident', [...crashed, ...late, 'ThrottlingException', 'ReconcileAtWork'], [], 'AskForHelp'],
@@ -50,7 +50,7 @@ test.each<[name: string, repeated: readonly string[], held: readonly string[], o
   ['RequestSeparation', [], [], 'CheckPromotion'],
   ['SeparateRegion', [], [], 'CheckPromotion'],
   ['PublishParameters', [...crashed, ...late, 'PublicationFailed'], [], 'ParametersFailed'],
-  // A timeout of Route 53 is not repeated.
+  // A Route 53 timeout is not retried.
   ['UpdateDns', [...crashed, 'PublicationFailed', 'RecordBusy'], [], 'DnsFailed'],
   ['VerifyCutover', [...crashed, ...late, 'VerificationFailed'], [], 'AskForHelp'],
   ['CloseIncident', [...crashed, ...late], [], 'AskForHelp'],
@@ -58,7 +58,7 @@ test.each<[name: string, repeated: readonly string[], held: readonly string[], o
 ])('%s is retried after %j, ends as held after %j, and otherwise leads to %s', (name, repeated, held, others) => {
   const state = tasks.find((task) => task.name === name)?.state;
   const retried = state?.Retry.flatMap(({ ErrorEquals }) => ErrorEquals) ?? [];
-  // After these errors of Lambda itself, the function has not run.
+  // These errors come from Lambda itself and mean that the function has not run.
   for (const error of ['TooManyRequests', 'ResourceNotReady', 'CodeArtifactUserPending'])
     expect(retried).toContain(`Lambda.${error}Exception`);
   expect(retried.filter((error) => !/^Lambda\..*Exception$/.test(error))).toEqual(repeated);
@@ -74,7 +74,7 @@ test('the table above has every task, and every error keeps its name', () => {
   for (const [name, Failure] of Object.entries(errors)) expect(new Failure('any').name).toBe(name);
 });
 
-test('a failure in a branch does not end the other branch, and a failure of the whole state pages people', () => {
+test('a failure in a branch does not end the other branch, and a failure of the whole state sends a page', () => {
   for (const name of ['ParametersFailed', 'DnsFailed'])
     expect(places.find((place) => place.name === name)?.state).toMatchObject({
       Type: 'Pass',
@@ -99,7 +99,7 @@ test('the time limit of an execution is longer than any approval, and equals the
 const waysFrom = ({ Next, Default, Choices, Catch }: State): readonly string[] =>
   [Next, Default, ...Choices.map((choice) => choice.Next), ...Catch.map((rule) => rule.Next)].flatMap((to) => to ?? []);
 
-test('SeparateRegion is reached only after the question about it, which CheckPromotion must allow', () => {
+test('SeparateRegion is reached only after its approval request, which CheckPromotion must allow', () => {
   const leadingTo = (name: string) =>
     places.filter(({ state }) => waysFrom(state).includes(name)).map((place) => place.name);
   expect(leadingTo('SeparateRegion')).toEqual(['RequestSeparation']);
@@ -135,18 +135,21 @@ const steps: Readonly<Record<string, Act>> = {
   UpdateDns: ({ ports, settings }, input) => updateDns(ports, settings)(input),
   VerifyCutover: ({ ports, settings }, input) => verifyCutover(ports, settings)(input),
 };
-test.each(Object.entries(steps))('%s changes nothing and asks nobody in a redriven execution', async (_, act) => {
-  const it = afterCall(stage());
-  it.reality.primary = it.reality.here;
-  const before = incidentOf(it);
-  const check = { done: false, lastResort: true, epoch: { counter: 2, region: 'us-west-2' }, detail: 'late' };
-  const state = { run: aRun(), assessment: assessmentOf(), check };
-  await expect(act(it, { state, redrive: 1 })).rejects.toMatchObject({
-    name: 'ClaimLost',
-    message: expect.stringContaining('was redriven'),
-  });
-  expect([it.hooks.changes, it.pages, incidentOf(it)]).toEqual([[], [], before]);
-});
+test.each(Object.entries(steps))(
+  '%s does not change anything or request approval in a redriven execution',
+  async (_, act) => {
+    const it = afterCall(stage());
+    it.reality.primary = it.reality.here;
+    const before = incidentOf(it);
+    const check = { done: false, lastResort: true, epoch: { counter: 2, region: 'us-west-2' }, detail: 'late' };
+    const state = { run: aRun(), assessment: assessmentOf(), check };
+    await expect(act(it, { state, redrive: 1 })).rejects.toMatchObject({
+      name: 'ClaimLost',
+      message: expect.stringContaining('was redriven'),
+    });
+    expect([it.hooks.changes, it.pages, incidentOf(it)]).toEqual([[], [], before]);
+  },
+);
 
 test('every state gets the redrive count, and the last states of a redriven run leave the claim unchanged', async () => {
   for (const { name, state } of tasks)

@@ -10,15 +10,18 @@ interface Task {
 
 const waking = ['ResourceNotReadyException', 'CodeArtifactUserPendingException'];
 
-test.each(['backup', 'restore'])('the workflow %s waits ten minutes for a function that wakes up', (workflow) => {
-  const { States } = JSON.parse(readFileSync(path.join(root, `state-machines/${workflow}.asl.json`), 'utf8'));
-  const tasks = Object.entries<Task>(States).filter(([name, { Resource }]) => Resource === `\${${name}}`);
-  const impatient = tasks.flatMap(([name, { Retry }]) =>
-    // `WarmUp` passes on the error of the user's function, under its own name.
-    [...waking.map((error) => `Lambda.${error}`), ...(name === 'WarmUp' ? waking : [])].flatMap((error) => {
-      const rule = Retry.find(({ ErrorEquals }) => ErrorEquals.includes(error));
-      return rule && rule.IntervalSeconds * rule.MaxAttempts >= 600 ? [] : [`${name} ${error}`];
-    }),
-  );
-  expect([tasks.length, impatient]).toEqual([6, []]);
-});
+test.each(['backup', 'restore'])(
+  'the workflow %s waits ten minutes for an inactive function to be reactivated',
+  (workflow) => {
+    const { States } = JSON.parse(readFileSync(path.join(root, `state-machines/${workflow}.asl.json`), 'utf8'));
+    const tasks = Object.entries<Task>(States).filter(([name, { Resource }]) => Resource === `\${${name}}`);
+    const impatient = tasks.flatMap(([name, { Retry }]) =>
+      // `WarmUp` passes on the error of the user's function, under its own name.
+      [...waking.map((error) => `Lambda.${error}`), ...(name === 'WarmUp' ? waking : [])].flatMap((error) => {
+        const rule = Retry.find(({ ErrorEquals }) => ErrorEquals.includes(error));
+        return rule && rule.IntervalSeconds * rule.MaxAttempts >= 600 ? [] : [`${name} ${error}`];
+      }),
+    );
+    expect([tasks.length, impatient]).toEqual([6, []]);
+  },
+);
