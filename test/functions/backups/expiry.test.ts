@@ -61,6 +61,7 @@ test.each<[string, Contents, ageMs: number, atMost: number | undefined]>([
 test('a percentage is rounded up, and is omitted if the bound includes every key', () => {
   const texts = [1, 999, 1000].map((atMost) => boundText({ keys: 1000, atMost }));
   expect(texts).toEqual(['at most 1 of 1000 keys (1 %)', 'at most 999 of 1000 keys (100 %)', 'at most 1000 keys']);
+  expect(boundText({ keys: 1, atMost: 1 })).toBe('at most 1 key');
 });
 
 test.each<[string, Contents | undefined, every: string, isCopy: boolean, RegExp]>([
