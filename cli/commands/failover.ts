@@ -14,7 +14,7 @@ export const failover = command('failover', {
   .argument('[datastore]', 'optional if there is only one')
   .option('--region <region>', 'the Region to promote (default: the first reachable SECONDARY in `preference`)')
   .option('--override <guards>', 'the guards to override, separated by commas', (value) => value.split(','))
-  .option('--expected-primary <region>', 'stop unless this Region is the primary')
+  .option('--expected-primary <region>', 'stop if the primary is in any other Region')
   .addOption(reasonOption())
   .option('--by <name>', 'your name; required for an override that may lose data')
   .addOption(dryRunOption())

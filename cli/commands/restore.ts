@@ -23,7 +23,7 @@ export const restore = command('restore', {
   .option('--all', 'all caches with a detected outage; with --fresh or --test, all healthy caches')
   .option(
     '--region <region>',
-    'the target Region (default: the Region that clients use, if it has a spare and is reachable, and otherwise the other Region; for --test, and for --fresh or --existing without a spare, the recovery Region)',
+    'the target Region (default: the Region that clients use, if it has a spare and is reachable, and otherwise the other Region; for --test, and for --fresh or --existing without a spare, the Region that is not the home Region)',
   )
   .option('--cluster-id <id>', 'with a spare: the ID of the cluster to create, or with --existing, to move clients to')
   .option('--backup <name>', 'the backup to restore (default: the one that gdf backups marks)')
@@ -36,7 +36,7 @@ export const restore = command('restore', {
     ]),
   )
   .addOption(
-    new Option('--fresh', 'planned migration: take a backup, restore it, and move the clients').conflicts([
+    new Option('--fresh', 'planned move: take a backup, restore it, and move the clients').conflicts([
       'backup',
       'clusterId',
       'existing',

@@ -6,7 +6,7 @@ import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
 import type { Request, Workflow } from '../runs/run-workflow.ts';
 
-/** A planned migration, which moves a cache's clients to another cluster that is restored from a new backup. */
+/** A planned move, which takes a cache's clients to another cluster that is restored from a new backup. */
 export interface Move {
   readonly name: string;
   readonly cache: BackedUpCache;

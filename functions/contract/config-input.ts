@@ -16,7 +16,7 @@ export type ConfigInput = {
    * it creates a new deployment instead of renaming the existing one.
    */
   name?: string | undefined;
-  /** The 12-digit id of the AWS account that owns the caches. */
+  /** The 12-digit ID of the AWS account that owns the caches. */
   account: string;
   /**
    * The Regions that contain a datastore member or a backed-up cache. Do not list any others. One stack is deployed to
@@ -49,7 +49,7 @@ export type ConfigInput = {
   /**
    * Whether to avoid opening incidents for conditions that you already know about, such as a declined approval request
    * or a recovering Region. The pager then receives the composite alarm `failover-checks-stopped` instead of
-   * `probe-ran`, so it must support composite alarms. With `'grouped'`, all backed-up caches in a lost Region also
+   * `probe-ran`, so it must support composite alarms. With `'grouped'`, all backed-up caches in a failed Region also
    * share one incident.
    * @default false
    */
@@ -116,9 +116,9 @@ export type ConfigInput = {
 
 /** One Global Datastore. */
 type DatastoreInput = {
-  /** The id of the Global Datastore, including the prefix that ElastiCache adds, such as `ldgnf-sessions`. */
+  /** The ID of the Global Datastore, including the prefix that ElastiCache adds, such as `ldgnf-sessions`. */
   globalReplicationGroupId: string;
-  /** The id of the replication group in each of the two or three member Regions. */
+  /** The ID of the replication group in each of the two or three member Regions. */
   replicationGroups: Record<string, string>;
   /**
    * Whether the caches have cluster mode enabled, so that the sandbox can simulate them in that mode. The deployed
@@ -176,7 +176,7 @@ type DatastoreInput = {
   announcePrimary?: boolean | undefined;
   /**
    * The ECS services to restart when their Region publishes a new host, keyed by Region. This setting also publishes
-   * the hosts, the port, the cluster id and the cluster's Region as plain-text parameters.
+   * the hosts, the port, the cluster ID and the cluster's Region as plain-text parameters.
    */
   ecsServices?: Record<string, EcsServiceInput[]> | undefined;
 };
@@ -287,21 +287,21 @@ type IamLoginInput = {
 };
 
 type IamUserInput = {
-  /** The id of an ElastiCache user (not an IAM user). */
+  /** The ID of an ElastiCache user (not an IAM user). */
   user: string;
 };
 
 /** The network settings in one Region for the functions that connect to the caches. */
 type NetworkInput = {
   /**
-   * The id of the VPC. Specify `vpc`, `subnets` and `securityGroups` together, or omit all three if you pass a VPC to
+   * The ID of the VPC. Specify `vpc`, `subnets` and `securityGroups` together, or omit all three if you pass a VPC to
    * the `GlobalDatastoreFailover` construct.
    */
   vpc?: string | undefined;
-  /** The ids of up to 16 subnets that can reach the cache. They do not need NAT or VPC endpoints. */
+  /** The IDs of up to 16 subnets that can reach the cache. They do not need NAT or VPC endpoints. */
   subnets?: string[] | undefined;
   /**
-   * The ids of up to 5 security groups for the functions. They must allow outbound traffic to the cache's port, which
+   * The IDs of up to 5 security groups for the functions. They must allow outbound traffic to the cache's port, which
    * the cache's own security group often does not. The cache must allow inbound traffic from these groups.
    */
   securityGroups?: string[] | undefined;
@@ -329,7 +329,7 @@ type ControlInput = {
 
 /** The DNS record that points to the primary. */
 type DnsInput = {
-  /** The id of the Route 53 hosted zone, such as `Z0123456789ABC`. */
+  /** The ID of the Route 53 hosted zone, such as `Z0123456789ABC`. */
   zone: string;
   /**
    * The name that clients use, in lower case and without a trailing dot. If the record already exists, it must be a
@@ -425,8 +425,8 @@ type BackedUpCacheInput = {
    */
   kind?: 'node' | 'serverless' | undefined;
   /**
-   * The cluster id in each of two Regions. For `home`, specify the id of the existing cluster or node, or the name of
-   * the serverless cache. For the recovery Region, specify the id to give a restored cluster.
+   * The cluster ID in each of two Regions. For `home`, specify the ID of the existing cluster or node, or the name of
+   * the serverless cache. For the recovery Region, specify the ID to give a restored cluster.
    */
   replicationGroups: Record<string, string>;
   /**
@@ -489,21 +489,22 @@ type RestoreInput = {
   /** The name of an ElastiCache subnet group in this Region. Required unless the cache is serverless. */
   subnetGroup?: string | undefined;
   /**
-   * For a serverless cache, the ids of two or three subnets in this Region. They must be in the same VPC and in
+   * For a serverless cache, the IDs of two or three subnets in this Region. They must be in the same VPC and in
    * different Availability Zones.
    */
   subnets?: string[] | undefined;
   /**
-   * The ids of the cluster's security groups. They must allow inbound traffic from your clients and from the functions.
+   * The IDs of the cluster's security groups. They must allow inbound traffic from your clients and from the functions.
    */
   securityGroups: string[];
   /**
-   * A second, unused cluster id in this Region. If set, a restore creates the new cluster alongside the one in use, so
-   * the host changes. Start it with the first id, such as `catalog-use1-b`.
+   * A second, unused cluster ID in this Region. If set, a restore creates the new cluster alongside the one in use, so
+   * the host changes. Use the first ID as its prefix, as in `catalog-use1-b`.
    */
   spare?: string | undefined;
   /**
-   * The node type to use if this Region does not offer the original one, such as `cache.r7g.large`.
+   * The node type of the restored cluster, such as `cache.r7g.large`. Set this if the Region does not offer the
+   * original one.
    * @default the backed-up cluster's node type
    */
   nodeType?: string | undefined;
@@ -513,7 +514,7 @@ type RestoreInput = {
    * @default ElastiCache's default group
    */
   parameterGroup?: string | undefined;
-  /** The id of a user group in this Region. Required if the cache has users, for example with `iam`. */
+  /** The ID of a user group in this Region. Required if the cache has users, for example with `iam`. */
   userGroups?: string[] | undefined;
   /** The ARN of your KMS key in this Region, for encryption at rest. */
   kmsKey?: string | undefined;
