@@ -46,6 +46,6 @@ test('a language whose tool is missing is named, and not built', async () => {
     build: () => Promise.reject(new Error('built')),
   };
   expect(await buildWith(toolchain)).toEqual({
-    missing: 'Go is not used, because `/nowhere/go version` fails on this machine.',
+    missing: 'Go is skipped because `/nowhere/go version` fails on this machine.',
   });
 });

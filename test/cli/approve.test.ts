@@ -55,7 +55,7 @@ const afterApproval = (): object => {
   return { events: events.map((event, index) => ({ ...event, id: index + 1 })).toReversed() };
 };
 
-const hint = /To watch it:\s+script\/gdf status sessions --watch .*\n$/;
+const hint = /To follow\s+it:\s+script\/gdf status sessions --watch .*\n$/;
 
 test.each<[when: string, flags: string, screen: object, ends: RegExp]>([
   ['follows the run on a terminal', '', { COLUMNS: '80' }, /\nus-west-2 is the primary of sessions\. Recent writes/],

@@ -91,17 +91,14 @@ test('a report is not made of the run of another datastore', async () => {
   const { connect } = answering({ events: [{ stateEnteredEventDetails: { name: 'OpenIncident', input } }] });
   const subject = { connect, deployment: { account: '1' }, datastore: 'sessions', regions: ['us-west-2'] };
   await expect(findRun(subject, [], 'arn:aws:states:us-west-2:1:execution:failover:one')).rejects.toThrow(
-    'is a run of carts, not of sessions',
+    'belongs to carts, not to sessions',
   );
 });
 
 test.each([
-  [
-    'Whether the run was started is not known',
-    { name: 'TaskTimedOut', $metadata: { attempts: 2, httpStatusCode: 400 } },
-  ],
+  ['Unknown whether the run was started', { name: 'TaskTimedOut', $metadata: { attempts: 2, httpStatusCode: 400 } }],
   ['no AWS credentials', { name: 'CredentialsProviderError' }],
 ])('after a failed change, gdf says "%s"', async (line, error) => {
   const call = () => Promise.reject(Object.assign(new Error('no'), error));
-  await expect(changed(place, 'Whether the run was started is not known', call)).rejects.toThrow(line);
+  await expect(changed(place, 'Unknown whether the run was started', call)).rejects.toThrow(line);
 });

@@ -83,27 +83,31 @@ test.each([
     false,
     reading({}, notes({ outage })),
   ],
-  [/cannot write.*us-east-1 +does not answer/s, false, reading(notes({ outage }), lost)],
-  [/is not known/, false, reading({}, lost)],
-  [/is not known.*who deleted catalog-use1/s, false, reading({}, { cluster: answered({ status: 'deleting' }) })],
-  [/is not known: the alarm caches-unwatched.*schedule of WatchCaches/s, false, reading({}, { watchAlarm: 'ALARM' })],
-  [/is not known: the alarm/, false, reading({}, unwatchedSince(hourMs))],
+  [/cannot write.*us-east-1 +not responding/s, false, reading(notes({ outage }), lost)],
+  [/Unknown whether clients can write/, false, reading({}, lost)],
+  [
+    /Unknown whether clients can write.*who deleted catalog-use1/s,
+    false,
+    reading({}, { cluster: answered({ status: 'deleting' }) }),
+  ],
+  [
+    /Unknown whether clients can write: the caches-unwatched alarm.*WatchCaches log and schedule/s,
+    false,
+    reading({}, { watchAlarm: 'ALARM' }),
+  ],
+  [/Unknown whether clients can write: the \S+ alarm/, false, reading({}, unwatchedSince(hourMs))],
   [/Nothing to do/, true, reading({}, unwatchedSince(minuteMs))],
   [
-    /Clients of \S+ cannot reach the active cluster: the record could not be changed.*RecordNotChanged: .* by hand/s,
+    /Clients that use \S+ cannot reach the active cluster: the DNS record could not be updated.*RecordNotChanged: .* manually/s,
     false,
     reading({}, notes({ differences: ['RecordNotChanged'] })),
   ],
   [
-    /not known: a parameter.*Unconfirmed: a parameter/s,
+    /Unknown whether clients can write: a parameter.*Unconfirmed: a parameter/s,
     false,
     reading({}, notes({ outage, differences: ['Unconfirmed'] })),
   ],
-  [
-    /us-east-1 is in use.*--timeout 15 --sandbox.*us-west-2 +does not answer/s,
-    true,
-    reading({ ...lost, backup: dark }),
-  ],
+  [/us-east-1 is in use.*--timeout 15 --sandbox.*us-west-2 +not responding/s, true, reading({ ...lost, backup: dark })],
   [
     /Clients that read only the parameter in us-east-1 cannot reach the active cluster/,
     false,
@@ -111,17 +115,17 @@ test.each([
   ],
   [/us-west-2 is in use.*That cluster blocks a restore in the Region/s, true, restored()],
   [
-    /cannot write: writes to us-west-2 have failed.*--existing --region us-east-1 --dry-run/s,
+    /cannot write: writes to us-west-2 have been failing.*--existing --region us-east-1 --dry-run/s,
     false,
     restored(notes({ outage })),
   ],
   [
-    /restore in us-west-2.*creating its cluster, but no run is seen/,
+    /restore in us-west-2.*creating its cluster, but no run was found/,
     false,
     reading({ cluster: answered({ status: 'creating', backup: 'b' }) }, notes({ outage })),
   ],
   [
-    /answers OOM.*Free memory.*restore does not help/s,
+    /returns OOM.*Free memory.*restore will not help/s,
     false,
     reading({}, notes({ outage: { ...outage, cause: { refusal: 'OOM' } } })),
   ],
@@ -132,7 +136,7 @@ test.each([
     { ...reading({}, notes({ outage })), stopped: { ...aRun, asked: { backup: 'older' } } },
   ],
   [
-    /restore in us-west-2. It was stopped manually.*only if they reach it/s,
+    /restore in us-west-2. It was stopped manually.*only if they have a network path to it/s,
     false,
     { ...reading({}, notes({ outage })), cache: { ...catalog, network: {} }, stopped: aRun },
   ],
@@ -157,7 +161,7 @@ test.each([
     true,
     notes({ check: { ...check, settings: 'new' } }),
   ],
-  [/has not checked yet/, true, notes({ check: undefined })],
+  [/has not run a check yet/, true, notes({ check: undefined })],
   [
     /12 min\.$/,
     true,
@@ -174,7 +178,7 @@ test.each([
   [/RestoreDiffers.*IPv6/, true, { backup: answered({ ...manifest, settings: { networkType: 'dual_stack' } }) }],
   [/NoBackup/, false, { backup: answered(undefined) }],
   [/backup-age/, true, { backup: answered({ ...manifest, dataFrom: ago(3 * dayMs) }) }],
-  [/has not checked for 3 hours/, false, notes({ check: { ...check, checkedAt: ago(3 * hourMs) } })],
+  [/has not run a check for 3 hours/, false, notes({ check: { ...check, checkedAt: ago(3 * hourMs) } })],
   [/journal cannot be read/, false, { notes: dark }],
 ])('gdf ready of a cache says %s', (words, isReady, there) => {
   const all = cacheReadiness(reading(there));
@@ -246,7 +250,10 @@ test.each([
 
 test('gdf ready fails while the Region that makes the backups does not reach the other one', () => {
   const [found] = cacheReadiness(reading({}, notes({ differences: ['StandbyAway (us-west-2)'] })));
-  expect(found).toMatchObject({ isReady: false, failure: expect.stringContaining('us-east-1 gets no answer') });
+  expect(found).toMatchObject({
+    isReady: false,
+    failure: expect.stringContaining('us-east-1 cannot reach this Region'),
+  });
 });
 
 test('gdf ready fails while WatchCaches does not run in the Region that would restore', () => {
@@ -305,7 +312,7 @@ const advised = fc.sample(readings, { seed: 1, numRuns: 3000 }).map((read) => {
 test.each<['status' | 'ready', RegExp, string, (facts: ReturnType<typeof factsOf>) => unknown]>([
   [
     'status',
-    /To do that: .*gdf restore/,
+    /To restore: .*gdf restore/,
     'an outage, a backup and a free Region',
     (is) => is.mayMove && is.backup && !is.spare,
   ],
@@ -313,7 +320,7 @@ test.each<['status' | 'ready', RegExp, string, (facts: ReturnType<typeof factsOf
   ['status', /Nothing to do/, 'served clients and a backup', (is) => is.isServed && is.backup],
   ['status', /--timeout/, 'a failed read', (is) => !is.isAllRead],
   ['ready', /delete it/, 'that clients are served by another cluster', (is) => is.isServed && is.spare],
-  ['ready', /Move the clients home/, 'a cluster at home', (is) => is.isAllRead && is.spare],
+  ['ready', /Fail back to the home Region/, 'a cluster at home', (is) => is.isAllRead && is.spare],
 ])('whatever it reads, gdf %s says %s only if it has seen %s', (command, words, _, isShown) => {
   const saying = advised.filter((each) => words.test(each[command]));
   expect(saying.length).toBeGreaterThan(0);
@@ -322,13 +329,13 @@ test.each<['status' | 'ready', RegExp, string, (facts: ReturnType<typeof factsOf
 
 test('if gdf reads nothing of a cache, it offers a longer timeout than it had', () => {
   const text = textOf(cacheStatusLines(reading({ ...lost, backup: dark }, lost), ' --timeout 20'));
-  expect(text).toMatch(/could not read which cluster.*status catalog --timeout 40\n/s);
+  expect(text).toMatch(/could not determine which cluster.*status catalog --timeout 40\n/s);
 });
 
 test('gdf ready names the outage of a cache, and leads to gdf status', () => {
   expect(outageLines(reading(), '')).toEqual([]);
   expect(textOf(outageLines(reading({}, notes({ outage })), ' --sandbox'))).toMatch(
-    /^catalog: Clients cannot write: writes to us-east-1 have failed .*\n.*gdf status catalog --sandbox$/,
+    /^catalog: Clients cannot write: writes to us-east-1 have been failing .*\n.*gdf status catalog --sandbox$/,
   );
 });
 

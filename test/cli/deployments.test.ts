@@ -41,9 +41,9 @@ test.each([
 });
 
 test.each([
-  [{ deployment: 'other' }, 'failover.config.json is of the deployment shop'],
-  [{ deployment: 'copied' }, 'failover.copied.config.json is of the unnamed deployment'],
-  [{ deployment: 'shop', config: 'failover.staging.config.json' }, 'is of the deployment staging'],
+  [{ deployment: 'other' }, 'failover.config.json belongs to the deployment shop'],
+  [{ deployment: 'copied' }, 'failover.copied.config.json belongs to the unnamed deployment'],
+  [{ deployment: 'shop', config: 'failover.staging.config.json' }, 'belongs to the deployment staging'],
 ])('gdf never takes the configuration of another deployment than %j', async (choice, line) => {
   await expect(chosenConfig(choice)).rejects.toThrow(line);
 });
@@ -63,7 +63,7 @@ test('an export names what the last one protected, and it does not', () => {
 
 test('an export does not overwrite that of another deployment', () => {
   refuseOtherDeployment(folder, demo);
-  expect(() => refuseOtherDeployment(folder, staging)).toThrow('has the export of the unnamed deployment');
+  expect(() => refuseOtherDeployment(folder, staging)).toThrow('contains the export of the unnamed deployment');
 });
 
 test.each(['', 'Staging', 'pre-prod', '1st', 'thirteenchars', 'failover2', 'awsprod', 'ssm'])(
@@ -75,7 +75,7 @@ const adviceIn = (deployment: Config): string =>
   [
     // A function gets the ARN of its execution from AWS, and the test page its alarm from the configuration.
     ...allPages.map(([, page]) =>
-      renderPage(page, deployment).body.replace(/\S*arn:aws:states:\S+|the alarm \S+/g, ''),
+      renderPage(page, deployment).body.replace(/\S*arn:aws:states:\S+|using the \S+ alarm/g, ''),
     ),
     ...[differences, findings, restoreFindings].flatMap(Object.values).map(({ todo = '' }) => print(deployment, todo)),
     ...Object.keys(errors).map((name) => print(deployment, remedyOf(name) ?? '')),

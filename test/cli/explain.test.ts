@@ -108,7 +108,7 @@ test.each([
   ['test the page', /did you mean test-the-pages\?$/],
   ['docs/runbook.md#brake-glass', /did you mean break-glass\?$/],
   ['Replication', /did you mean ReplicationStopped, ReplicationBehind, replication-broken\?$/],
-  ['OOM', /but these mention it: .*CacheFull/],
+  ['OOM', /but these sections mention it: .*CacheFull/],
   ['???', /explain lists the names/],
   ['x\n'.repeat(5000), /^.{100,300}$/],
 ])('a name that does not exist gets one line: %#', (typed, line) => {
@@ -148,7 +148,7 @@ test('a checkout with the line ends of Windows gives the same commands', () => {
 
 test('gdf explain reads no configuration, and prints JSON', async () => {
   const { out, status } = await runGdf(['--config', 'missing.ts', '--sandbox', 'explain', 'runatwork', '--json']);
-  const text = expect.stringMatching(/^RunAtWork\n\nA run does not end/);
+  const text = expect.stringMatching(/^RunAtWork\n\nA run is stuck/);
   const link = 'docs/runbook.md#runatwork';
   expect([status, JSON.parse(out)]).toEqual([
     0,

@@ -67,7 +67,7 @@ const deployed = ({ stacks, assets }: Assembly) =>
 test('the sandbox finds in an export the resources and the code of cdk synth, and nothing of cdk bootstrap', async () => {
   expect(deployed(readAssembly(await assemblyOf(config, exported)))).toEqual(deployed(readAssembly(directory)));
   for (const { template } of index.stacks) expect(String(files.get(template))).not.toMatch(/hnb659fds|Bootstrap/);
-  await expect(assemblyOf({ ...config, pageTo: [] }, exported)).rejects.toThrow('another configuration');
+  await expect(assemblyOf({ ...config, pageTo: [] }, exported)).rejects.toThrow('a different configuration');
 });
 
 /** The files in the only zip of an export. */
@@ -112,8 +112,8 @@ test('an export warns if compact is not as in the last one', () => {
 
 test('an export writes nothing if a file of somebody else has the name of one of its own', () => {
   write(`taken/${moduleFile}`, 'mine');
-  expect(() => exportTo('taken')).toThrow(`${moduleFile} is in the way`);
-  expect(() => exportTo(`taken/${moduleFile}`)).toThrow('--to: cannot export into');
+  expect(() => exportTo('taken')).toThrow(`${moduleFile} already exists and is not part of a previous export`);
+  expect(() => exportTo(`taken/${moduleFile}`)).toThrow('--to: cannot export to');
   expect(globSync('**', { cwd: path.join(root, 'taken') }).filter((file) => file !== '.')).toEqual([moduleFile]);
 });
 
@@ -205,14 +205,14 @@ test('the script replaces another configuration only if --remove names each of i
   const refused = deploy([], answers);
   expect(refused).toMatchObject({ status: 2, stdout: '' });
   expect(refused.stderr).toMatch(/protection.*: carts session\n.* --remove=carts --remove=session\n$/);
-  expect(deploy(['--remove=carts'], answers).stderr).toContain('is deployed: session\n');
+  expect(deploy(['--remove=carts'], answers).stderr).toContain('removes their protection: session\n');
   expect(deploy(['--remove=carts', '--remove=session'], answers)).toMatchObject({ status: 0, stderr: '' });
   expect(deploy(['--remove=sessions'])).toMatchObject({ status: 2, stdout: '' });
 });
 
 test.each([
   ['(ValidationError) Stack with id failover-us-west-2 does not exist', 0, /^$/],
-  ['(AccessDenied) not authorized', 0, /nothing checks whether failover-us-west-2 has other datastores/],
+  ['(AccessDenied) not authorized', 0, /cannot check whether failover-us-west-2 has other datastores/],
   ['(Throttling) Rate exceeded', 1, /Rate exceeded/],
 ])('what the script does if it cannot list the resources of a stack: %s', (ERROR, status, stderr) => {
   expect(deploy(['failover-us-west-2'], { ERROR })).toMatchObject({ status, stderr: expect.stringMatching(stderr) });

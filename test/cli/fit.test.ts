@@ -57,7 +57,7 @@ test('every command of gdf is known as one', () => {
 
 test('the last cell of a row wraps in its column, and a word that is too long for the column moves left', () => {
   const host = 'sessions-usw2.ng.0001.usw2.example.com';
-  expect(shown(40, ...columns([['DNS record', `since a minute ago, the DNS record points to ${host}`]]))).toEqual([
+  expect(shown(40, ...columns([['DNS record', `since a minute ago, the record points to ${host}`]]))).toEqual([
     'DNS record  since a minute ago, the',
     '            record points to',
     `  ${host}`,
@@ -66,14 +66,14 @@ test('the last cell of a row wraps in its column, and a word that is too long fo
 
 test('the columns that a terminal has no room for go below their row', () => {
   const rows = [
-    ['us-east-1', 'does not answer'],
+    ['us-east-1', 'not responding'],
     ['us-west-2', 'SECONDARY', '', 'us-east-1 (epoch 1)'],
   ];
   const lines = table(['REGION', 'ROLE', 'LAG', 'PARAMETER'], rows).map(indented);
   expect(shown(48, ...lines)).toEqual(lines.map((line) => rendered(line, false)));
   expect(shown(47, ...lines)).toEqual([
     '  REGION     ROLE       LAG',
-    '  us-east-1  is not responding',
+    '  us-east-1  not responding',
     '  us-west-2  SECONDARY  ',
     '    PARAMETER  us-east-1 (epoch 1)',
   ]);

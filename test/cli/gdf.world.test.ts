@@ -42,7 +42,7 @@ test('gdf status says that a dark Region does not answer, and still shows the ot
   const { out, status } = await gdf('status', 'sessions');
   world.heal(east);
   expect(status).toBe(1);
-  expect(out).toMatch(/us-east-1 +does not answer\n +us-west-2 +SECONDARY/);
+  expect(out).toMatch(/us-east-1 +not responding\n +us-west-2 +SECONDARY/);
 });
 
 test('gdf pause turns automation off in every Region, and gdf resume turns it on again', async () => {

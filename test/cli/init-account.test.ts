@@ -133,11 +133,11 @@ test('gdf init takes the one plain record of the primary, despite throttling, an
   for (const line of [
     /witness: us-east-2/,
     /functionMemory: 1769 MB, to read 500 shards/,
-    /sessions.example.internal in zone Z1, .* keeps its TTL, .* up to 60 s late/,
-    /east.example.internal .* left out: it points to the secondary/,
-    /pool.example.internal .* left out: .* routing policy/,
+    /sessions.example.internal in zone Z1, .* TTL is not changed, .* up to 60 s to follow a failover/,
+    /east.example.internal .* is not used: it points to the secondary/,
+    /pool.example.internal .* is not used: .* routing policy/,
     /network: .*egress/,
-    /ldgnf-sessions +us-west-2 +6.60 +failover to us-east-1, as sessions\nlone +us-east-1 +nothing yet: name lone-use1/,
+    /ldgnf-sessions +us-west-2 +6.60 +failover to us-east-1, as sessions\nlone +us-east-1 +nothing yet: specify lone-use1/,
     /To rehearse without AWS: .* up --config .*\nTo deploy.*: npx cdk deploy/,
   ])
     expect(err).toMatch(line);
@@ -148,7 +148,7 @@ test('gdf init names what a deployed configuration protects and the new one does
     functions: ['other', ...['sessions', 'catalog', 'carts'].map(names.touchCache)],
   });
   expect(status).toBe(0);
-  expect(err).toMatch(/deployed already in us-east-1, us-west-2\..*\n.*lose their protection: carts, catalog\.\n/);
+  expect(err).toMatch(/already deployed in us-east-1, us-west-2\..*\n.*no longer be protected: carts, catalog\.\n/);
   expect(err).not.toContain('cdk deploy');
   expect(written).not.toMatch(/announcePrimary|approveInConsole|wakeOnCompositeAlarms|fewerWakes|compact/);
   expect(err).toContain('announcePrimary: not set');
@@ -191,7 +191,7 @@ test('gdf init writes what it found, names what it could not read, and takes no 
     expect.stringMatching(/the ECS clusters in us-east-1: .*service control policy/),
     expect.stringMatching(/the account ID from STS/),
     expect.stringMatching(
-      /the caches in af-south-1: .* not enabled; nor in \d+ Regions: .*explicit deny in a service control policy.* The read succeeded only in ca-central-1, us-west-2$/,
+      /the caches in af-south-1: .* not enabled for the account; also in \d+ Regions: .*explicit deny in a service control policy.* The read succeeded only in ca-central-1, us-west-2$/,
     ),
     expect.stringMatching(/the hosted zones: .*AmazonRoute53ReadOnlyAccess/),
     expect.stringMatching(/the serverless caches in ca-central-1, us-west-2/),
@@ -214,6 +214,6 @@ test('gdf init --deployment writes a new deployment beside the others, and takes
     init({ functions: [names.touchCache('sessions')], owner: 'shop' }),
   ]);
   expect(beside).toMatchObject({ status: 0, written: expect.stringMatching(/name: 'trial'.*announcePrimary/s) });
-  expect(beside.err).toMatch(/If Terraform or CloudFormation owns.*cdk deploy "trial-failover-\*"/s);
+  expect(beside.err).toMatch(/If Terraform or CloudFormation manages.*cdk deploy "trial-failover-\*"/s);
   expect(taken).toMatchObject({ status: 2, written: false, err: expect.stringContaining('to the deployment shop') });
 });

@@ -43,7 +43,7 @@ test('gdf init writes a complete entry if the account shows everything, and ends
   });
   expect(config).not.toHaveProperty('witness');
   expect(err).toMatch(
-    /catalog-use1 +us-east-1 +[\d.]+ +daily backups in us-west-2, as catalog\n.*Memcached.*\njobs .*Memcached.*\n.*data tiering.*\n\nTogether about US\$ [\d.]+ .*\nNot included: .*S3.*\n$/,
+    /catalog-use1 +us-east-1 +[\d.]+ +daily backups in us-west-2, as catalog\n.*Memcached.*\njobs .*Memcached.*\n.*data tiering.*\n\nTotal: about US\$ [\d.]+ .*\nNot included: .*S3.*\n$/,
   );
 });
 
@@ -61,7 +61,7 @@ test('gdf init leaves open what the second Region lacks, or what it may not read
     securityGroups: ['FILL IN'],
   });
   expect(empty.err).toMatch(
-    /there is no subnet group.*create or specify a parameter group equivalent to tuned.*To correct.*replace each FILL IN in catalog/s,
+    /there is no subnet group.*create or specify a parameter group equivalent to tuned.*Fix these problems.*replace each FILL IN in catalog/s,
   );
   expect(empty.err.match(/FILL IN/g)).toHaveLength(1);
   expect(unread.config.backups.catalog).toMatchObject({
@@ -138,7 +138,7 @@ test('gdf init sees what is deployed in the second Region', async () => {
     init({ regions: plain, deployed: { [away]: ['carts'] } }, toAway),
     init({ regions: plain, deployed: { [away]: ['catalog', 'shop'] } }, toAway),
   ]);
-  expect(own.err).toContain('would lose their protection: carts');
+  expect(own.err).toContain('would no longer be protected: carts');
   expect(foreign.err).toContain('backups.catalog: the deployment shop already uses this name in us-west-2');
 });
 

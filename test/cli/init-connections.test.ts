@@ -46,7 +46,9 @@ test.each([
     file,
   );
   expect(status).toBe(0);
-  expect(err).toMatch(/1 of the 4 ECS task definitions.*REDIS_URL.*docs\/url\.md.*The command has.*production\/blue/s);
+  expect(err).toMatch(
+    /1 of the 4 ECS task definitions.*REDIS_URL.*docs\/url\.md.*The command contains.*production\/blue/s,
+  );
   expect(`${out}${err}${written}`).not.toContain(password);
 });
 

@@ -59,7 +59,7 @@ test('gdf init writes a complete entry for a lone node with the longest id', asy
     access: { tls: false, auth: 'none' },
     dns: { record: 'old.example.internal' },
   });
-  expect(err).toContain('a restore makes a replication group of one node');
+  expect(err).toContain('a restore creates a single-node replication group');
   expect(err).not.toContain('unproven');
 });
 
@@ -85,7 +85,7 @@ test('a serverless cache with the id of a member is neither taken for that membe
   );
   expect(status).toBe(0);
   expect(config).not.toHaveProperty('backups');
-  expect(err).toMatch(/needs a deployment of its own: \S*gdf init sessions-use1 --deployment NAME/);
+  expect(err).toMatch(/needs its own deployment: \S*gdf init sessions-use1 --deployment NAME/);
 });
 
 type Lists = Parameters<typeof cachesIn>[1];
@@ -101,7 +101,7 @@ test.each<[string, Partial<Lists>, string?]>([
   ['a node that is being created', aNode({ CacheClusterStatus: 'creating' })],
   ['a node that is being deleted', aNode({ CacheClusterStatus: 'deleting' }), 'its status is deleting'],
   ['a node of the oldest type', aNode({ CacheNodeType: 'cache.t1.micro' }), 'Change its node type'],
-  ['a node with only IPv6', aNode({ NetworkType: 'ipv6' }), 'only IPv6. Restore a snapshot'],
+  ['a node with only IPv6', aNode({ NetworkType: 'ipv6' }), 'an IPv6-only cache. Restore a snapshot'],
   ['a node of EC2-Classic', aNode({ CacheSecurityGroups: [{}] }), 'outside a VPC. Restore a snapshot'],
   ['a Memcached cluster', aNode({ Engine: 'memcached' }), 'Run a second pool'],
   [
@@ -110,7 +110,7 @@ test.each<[string, Partial<Lists>, string?]>([
     'Make the node the primary',
   ],
   ['a serverless cache with dual stack', aServerless({ Status: 'AVAILABLE', NetworkType: 'dual_stack' })],
-  ['a serverless cache with only IPv6', aServerless({ NetworkType: 'ipv6' }), 'only IPv6'],
+  ['a serverless cache with only IPv6', aServerless({ NetworkType: 'ipv6' }), 'an IPv6-only cache'],
   [
     'a serverless cache with a public endpoint',
     aServerless({ Endpoint: { Address: 'carts-x1y2z3.public.serverless.use1.cache.amazonaws.com' } }),
@@ -121,7 +121,7 @@ test.each<[string, Partial<Lists>, string?]>([
   [
     'the cache of a test',
     aServerless({ Description: 'carts, tested by run-1, restored from carts-1' }),
-    'test of carts',
+    'test cluster for carts',
   ],
   ['a restored cache', aServerless({ Description: 'carts, restored from carts-1' }), 'belongs to the deployed'],
 ])('gdf init takes a cache of any kind, or says why not: %s', (_, lists, why = undefined) => {
@@ -145,7 +145,7 @@ test.each<[string, Partial<Lists>, string[]]>([
     ['subnet-0', 'subnet-2', 'subnet-3'],
   ],
   [
-    'those of the subnet group which has the same name as in the home Region',
+    'those of the subnet group with the same name as in the home Region',
     { networks: [groupOf('a', 'abc'), groupOf('caches', 'ab')] },
     ['subnet-0', 'subnet-1'],
   ],

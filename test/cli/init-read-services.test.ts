@@ -71,7 +71,9 @@ test.each<[string, NonNullable<MockService['shown']>, object[]]>([
 
 test('a service without any task definition is named', async () => {
   const { lines } = await read([service('web', {}, { shown: { taskDefinition: undefined } })]);
-  expect(lines).toEqual([expect.stringMatching(/services production\/web in us-east-1: AWS shows no task definition/)]);
+  expect(lines).toEqual([
+    expect.stringMatching(/services production\/web in us-east-1: AWS does not report a task definition/),
+  ]);
 });
 
 test.each(['ListClusters', 'ListServices', 'DescribeServices', 'DescribeTaskDefinition'])(

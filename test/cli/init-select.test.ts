@@ -60,5 +60,5 @@ test('of two caches with one id, the serverless one is taken only alone', () => 
   const twins = named([clusterOf('carts'), { ...clusterOf('carts'), kind: 'serverless' }], []);
   const choices = { ...plain, candidates: twins };
   expect([[], ['carts'], ['carts2']].map((words) => taken(choices, words))).toEqual([['carts'], ['carts'], ['carts2']]);
-  expect(() => taken(choices, ['carts', 'carts2'])).toThrow('needs a deployment of its own');
+  expect(() => taken(choices, ['carts', 'carts2'])).toThrow('needs its own deployment');
 });

@@ -112,7 +112,7 @@ test.each<[string, ContainerDefinition, boolean]>([
   ['our JSON parameter', container({}, { A: '/failover/sessions/endpoint' }), true],
   ['a longer host', container({ A: `x${primary}`, B: `${primary}.example.com` }), false],
   ['only our port', container({}, { A: '/failover/sessions/port' }), false],
-  ['the parameter in another cache', container({}, { A: '/failover/sessions-old/url' }), false],
+  ['the parameter of another cache', container({}, { A: '/failover/sessions-old/url' }), false],
 ])('a service with %s is listed or not', (_, definition, isListed) => {
   expect(listedOf([found(definition)])).toEqual(
     isListed ? { [east]: [{ cluster: 'production', service: 'web' }] } : undefined,
@@ -120,10 +120,10 @@ test.each<[string, ContainerDefinition, boolean]>([
 });
 
 test.each<[Partial<FoundService>, string]>([
-  [{ controller: 'CODE_DEPLOY' }, 'the controller CODE_DEPLOY'],
-  [{ controller: 'EXTERNAL' }, 'the controller EXTERNAL'],
+  [{ controller: 'CODE_DEPLOY' }, 'the CODE_DEPLOY deployment controller'],
+  [{ controller: 'EXTERNAL' }, 'the EXTERNAL deployment controller'],
   [{ hasShortArn: true }, 'Migrate it to the long ARN format'],
-  [{ region: 'eu-west-1' }, 'only us-east-1 and us-west-2 publish the host'],
+  [{ region: 'eu-west-1' }, 'only us-east-1 and us-west-2 publish the endpoint'],
   [{ service: "o'brien" }, 'does not accept this name'],
   [found(container({ EAST: primary, WEST: hostOf('master', west) })), 'the endpoints of several members'],
 ])('a service that a restart cannot help is named, and not listed: %#', (facts, why) => {
@@ -135,7 +135,7 @@ test('of 101 services in a Region, one that must still change is left out, and a
   const many = Array.from({ length: 100 }, (_, at) => found(following, { service: `worker-${at}` }));
   const services = [found(fixed, { service: 'api' }), ...many, found(fixed, { region: west })];
   expect(Object.values(listedOf(services) ?? {}).map(({ length }) => length)).toEqual([100, 1]);
-  expect(textOf(services)).toMatch(/production\/api in us-east-1, for sessions: .* 100 services in a Region/);
+  expect(textOf(services)).toMatch(/production\/api in us-east-1, for sessions: .* 100 services per Region/);
 });
 
 test.each([
@@ -198,17 +198,19 @@ test('services with the same change share one block, which is JSON to paste', ()
 });
 
 test('whenever a service is listed, the output says what pages, and a change comes after the deployment', () => {
-  expect(textOf([found(fixed)])).toMatch(/1\. Deploy this conf.*2\. Change .*An hour after .* RestartWouldFail pages/s);
+  expect(textOf([found(fixed)])).toMatch(/1\. Deploy this conf.*2\. Update .*An hour after .* RestartWouldFail pages/s);
   expect(textOf([found(following)])).toMatch(/An hour after .* RestartWouldFail pages/);
 });
 
 test('if nothing is found, the output says what cannot be seen', () => {
-  expect(textOf([])).toMatch(/found no host of sessions in a task definition.* cannot see hosts in secrets, files/);
+  expect(textOf([])).toMatch(
+    /did not find an endpoint of sessions in any task definition.* cannot detect hosts in secrets, files/,
+  );
 });
 
 test.each([[[found(fixed)]], [[]]])("a datastore's comment has both conditions and the other way: %#", (services) => {
   const text = configText(withServices(config, chooseServices(services, config)), 'x').replace(/\n *\/\//g, '');
   expect(text).toMatch(
-    /no restart if there is no peering .*, and each Region has a service standalone cluster's endpoint\..* If you have peering, set `reachesOthers`.*\s+ecsServices: /,
+    /not need restarts if the VPCs are not peered and each Region runs a service that uses its local cluster's endpoint\..* If the VPCs are peered, set `reachesOthers`.*\s+ecsServices: /,
   );
 });

@@ -20,7 +20,7 @@ test('failures with one explanation share it, and a few Regions are named', () =
 
 test('different causes share the line, and many Regions that are not enabled are only counted', () => {
   expect(linesFor([...timeouts(1), ...Array(17).fill('InvalidClientTokenId: no')])).toEqual([
-    `Could not read the caches in ${regions[0]}: AWS is not responding; nor in 17 Regions: the credentials were rejected, which can mean that the Region is not enabled for the account`,
+    `Could not read the caches in ${regions[0]}: AWS is not responding; also in 17 Regions: the credentials were rejected, which can mean that the Region is not enabled for the account`,
   ]);
 });
 

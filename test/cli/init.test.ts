@@ -49,8 +49,8 @@ test('gdf init warns of a deployed configuration even if every datastore stays, 
     [{ region: 'us-east-1', name: 'sessions', deployment: undefined }],
     ['sessions', 'carts'],
   ).join('\n');
-  expect(lines).toContain('would replace that one');
-  expect(lines).not.toContain('protection');
+  expect(lines).toContain('would replace the deployed one');
+  expect(lines).not.toContain('no longer be protected');
 });
 
 test('gdf init proposes a takeover in a comment, if a member with a DNS record is in us-east-1', () => {
@@ -103,7 +103,11 @@ test.each<[string, ReplicationGroup, string | undefined]>([
   ['IPv6 only', { NetworkType: 'ipv6', IpDiscovery: 'ipv6', ClusterEnabled: true }, 'cannot reach'],
   ['shards named by IPv6', { NetworkType: 'dual_stack', IpDiscovery: 'ipv6', ClusterEnabled: true }, 'to ipv4'],
   ['a cluster that is being deleted', { Status: 'deleting' }, 'its status is deleting'],
-  ['the cluster of a test', { Description: 'carts, tested by run-1, restored from carts-1' }, 'restore test of carts'],
+  [
+    'the cluster of a test',
+    { Description: 'carts, tested by run-1, restored from carts-1' },
+    'restore test cluster for carts',
+  ],
   ['a restored cluster', { Description: 'catalog, restored from catalog-1' }, 'belongs to the deployed'],
   ['a restored cluster whose configuration is gone', { Description: 'carts, restored from carts-1' }, undefined],
   ['a primary alone', { GlobalReplicationGroupInfo: { GlobalReplicationGroupId: 'alone' } }, 'has no secondary'],
@@ -116,9 +120,9 @@ test.each<[string, ReplicationGroup, string | undefined]>([
 });
 
 test.each([
-  [5, /was found$/],
-  [300, /keeps its TTL, so clients follow a failover up to 300 s late/],
-  [301, /TTL of 301 s becomes 5 s/],
+  [5, /found that points to the primary$/],
+  [300, /TTL is not changed, so clients can take up to 300 s to follow a failover/],
+  [301, /TTL of 301 s changes to 5 s/],
 ])('gdf init says what becomes of a TTL of %d s', (ttl, says) => {
   const found = [{ id: 'ldgnf-sessions', clusters: [clusterOf({ ConfigurationEndpoint: { Address: 'host' } })] }];
   const records = [{ zone: 'Z1', record: 'sessions.example.internal', ttl, host: 'host', isRouted: false }];

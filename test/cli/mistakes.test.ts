@@ -64,8 +64,8 @@ test.each([
 });
 
 test.each([
-  ['pause', 'in some Regions already'],
-  ['acknowledge', 'may be over already'],
+  ['pause', 'may already have changed in some Regions'],
+  ['acknowledge', 'may already have ended'],
 ])('after Ctrl-C, gdf %s says what may have happened', async (command, warning) => {
   const Value = JSON.stringify({ ...published('us-west-2', 2), promotedAt: '2026-11-23T12:00:00.000Z' });
   const record = { Name: '/failover/sessions/endpoint', Type: 'String', Version: 2, Value };
@@ -133,7 +133,7 @@ test('if no sandbox runs, one line says how to start one', async () => {
   const { status, err } = await runGdf(['status', '--sandbox', '--port', '9']);
   expect({ status, err }).toEqual({
     status: 2,
-    err: expect.stringMatching(/^gdf: no sandbox answers .*gdf sandbox up.*\n$/),
+    err: expect.stringMatching(/^gdf: no sandbox is responding .*gdf sandbox up.*\n$/),
   });
 });
 

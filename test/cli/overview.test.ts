@@ -66,8 +66,8 @@ const alsoPrimary = {
 
 test.each<[string, Partial<Status>, RegExp]>([
   ['AT RISK', { regions: [reportOf(east), alsoPrimary] }, /b: .* each report themselves as PRIMARY/],
-  ['unknown', { availability: { state: 'unknown', detail: 'why' } }, /b: Whether .* not known: why\./],
-  ['unknown', { datastore, record: dark }, /b: Clients of \S+ may be unable to reach/],
+  ['unknown', { availability: { state: 'unknown', detail: 'why' } }, /b: Unknown whether clients can write: why\./],
+  ['unknown', { datastore, record: dark }, /b: Clients that use \S+ may be unable to reach/],
   ['DOWN', { availability: { state: 'unserved', detail: 'why' } }, /b: Clients cannot write: why\./],
   ['DOWN for some', { availability: { state: 'unserved', detail: 'why', where: west } }, /b: Clients in us-west-2/],
   [
@@ -169,7 +169,9 @@ test('the same finding of a service in two Regions takes one line', () => {
 test('the services of a Region that is not watched take one line for all caches', () => {
   const stateIn = (region: string) => (region === west ? ({ state: 'unknown', detail: 'why' } as const) : {});
   const text = textOf(overviewOf({ datastores: ['a', 'b'].map((name) => withServices(name, stateIn)) }));
-  expect(text.match(/.*: why.*/g)).toEqual(['a, b: Whether the ECS services in us-west-2 follow is not known: why.']);
+  expect(text.match(/.*: why.*/g)).toEqual([
+    'a, b: Unknown whether the ECS services in us-west-2 have the current endpoint: why.',
+  ]);
 });
 
 test.each([

@@ -94,7 +94,9 @@ test('gdf ready --page names a topic that refuses the page, and one that nobody 
     { region, way: 'chat', subscriptions: 1, failure: 'KMSAccessDenied' },
   ] as const;
   const shown = testedLines(tested, { config }).map((line) => rendered(line, false));
-  expect(shown.join('\n')).toMatch(/text +sent to 2 .*\n.*pager +no recipients.*\n.*chat +failed: KMSAccessDenied/);
+  expect(shown.join('\n')).toMatch(
+    /text page +sent to 2 .*\n.*pager +no recipients.*\n.*chat +failed: KMSAccessDenied/,
+  );
 });
 
 test('the sandbox shows no link to the real console', () => {

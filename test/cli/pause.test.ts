@@ -39,9 +39,9 @@ test.each([
 });
 
 test.each([
-  ['tomorrow', 'is not a valid time. Write 30m'],
-  ['2 hours', "'2 hours' is not a valid time. Write 2h."],
-  ['2026-11-24T10:00', 'Write 2026-11-24T10:00Z'],
+  ['tomorrow', 'is not a valid time. Use 30m'],
+  ['2 hours', "'2 hours' is not a valid time. Use 2h."],
+  ['2026-11-24T10:00', 'Use 2026-11-24T10:00Z'],
   ['2026-11-31', 'is not a valid time'],
   ['2026-11-23T11:59Z', 'is not in the future'],
   ['31d', 'more than 30 days'],

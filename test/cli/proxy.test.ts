@@ -79,23 +79,23 @@ test("gdf replaces only the same datastore's files, and only if they differ", ()
   writeInto(folder, proxyFiles(plan));
   expect(readdirSync(folder)).toEqual([...proxyFiles(plan).keys()].toSorted());
   expect([...changedIn(folder, proxyFiles({ ...plan, tls: true })).keys()]).toEqual(['haproxy.cfg']);
-  expect(() => changedIn(folder, proxyFiles({ ...plan, datastore: 'carts' }))).toThrow('the proxy of sessions');
+  expect(() => changedIn(folder, proxyFiles({ ...plan, datastore: 'carts' }))).toThrow('the proxy for sessions');
   writeFileSync(path.join(folder, 'haproxy.cfg'), 'global\n');
-  expect(() => changedIn(folder, proxyFiles(plan))).toThrow('gdf did not write it');
+  expect(() => changedIn(folder, proxyFiles(plan))).toThrow('was not written by gdf');
   expect(() => writeInto(path.join(folder, 'haproxy.cfg'), proxyFiles(plan))).toThrow('--to: cannot write');
 });
 
 const member = { region: 'us-east-1', host: 'a.example', port: 6379 };
 
 test.each([
-  [{ members: [{ ...member, host: 'a.example verify none' }] }, 'no DNS name'],
-  [{ members: [{ ...member, host: 'a.example\n' }] }, '"a.example\\n", which is no DNS name'],
-  [{ members: [{ ...member, port: 65_536 }] }, 'no port'],
-  [{ members: [{ ...member, port: Number.NaN }] }, 'no port'],
-  [{ members: [{ ...member, region: 'us-east-1 backup' }] }, 'no Region'],
-  [{ datastore: 'a\nb' }, 'no name of a datastore'],
-  [{ nameserver: '127.0.0.1:53 #' }, 'no IPv4 address with a port'],
-  [{ addresses: { 'a.example': 'none backup' } }, 'no IPv4 address'],
+  [{ members: [{ ...member, host: 'a.example verify none' }] }, 'not a DNS name'],
+  [{ members: [{ ...member, host: 'a.example\n' }] }, '"a.example\\n", which is not a DNS name'],
+  [{ members: [{ ...member, port: 65_536 }] }, 'port "65536", which is not valid'],
+  [{ members: [{ ...member, port: Number.NaN }] }, 'port "NaN", which is not valid'],
+  [{ members: [{ ...member, region: 'us-east-1 backup' }] }, 'not a Region'],
+  [{ datastore: 'a\nb' }, 'not a valid datastore name'],
+  [{ nameserver: '127.0.0.1:53 #' }, 'not an IPv4 address with a port'],
+  [{ addresses: { 'a.example': 'none backup' } }, 'not an IPv4 address'],
 ])('%j does not get into haproxy.cfg', (change, problem) => {
   expect(() => proxyFiles({ datastore: 'sessions', members: [member], tls: true, ...change })).toThrow(problem);
 });

@@ -83,7 +83,10 @@ describe('the account', () => {
   test('an STS that fails everywhere blocks nothing, and gdf says what it could not check', async () => {
     const aws = await fakeAws(({ host }) => (host.startsWith('sts.') ? [503, ''] : undefined));
     const { status, err } = await gdfOn(aws, pause, { environment: keys });
-    expect({ status, err }).toEqual({ status: 0, err: expect.stringMatching(/^Not checked .* account 111122223333/) });
+    expect({ status, err }).toEqual({
+      status: 0,
+      err: expect.stringMatching(/^Could not verify .* account 111122223333/),
+    });
   });
 });
 
@@ -110,7 +113,7 @@ describe('an endpoint', () => {
     const [aws, usual, named] = [await fakeAws(), await fakeAws(), await fakeAws()];
     const profiles = `[default]\nendpoint_url = ${usual.url}\n[profile local]\nendpoint_url = ${named.url}\naws_access_key_id = k\naws_secret_access_key = s`;
     const { err } = await gdfOn(aws, `${pause} --profile local`, { files: { config: profiles } });
-    expect(err).toBe(`All calls go to ${named.url}, as endpoint_url in the profile says.\n`);
+    expect(err).toBe(`All calls go to ${named.url}, as set by endpoint_url in the profile.\n`);
     expect([aws, usual, named].map(({ writes }) => writes().length)).toEqual([0, 0, 2]);
   });
 

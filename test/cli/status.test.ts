@@ -65,7 +65,7 @@ const deployedAs = (automation: 'auto' | 'approve' | 'off') =>
   answered({ isOther: true, isMissing: false, automation });
 
 test.each([
-  [5_000, 'us-west-2 was just made the primary'],
+  [5_000, 'us-west-2 has just become the primary'],
   [180_000, 'First find out whether clients can write'],
 ])('%i ms after a promotion that no check shows yet, gdf status says: %s', (ageMs, advice) => {
   const publishedAt = new Date(now - ageMs).toISOString();
@@ -119,7 +119,7 @@ test.each<[string, Partial<Status>]>([
     'the parameter points to us-east-1',
     { regions: [reportOf(east), { ...reportOf(west), published: answered(recordOf(west)) }] },
   ],
-  ['each say that they are PRIMARY', { regions: [reportOf(east), { ...reportOf(west), group: alsoPrimary }] }],
+  ['each report themselves as PRIMARY', { regions: [reportOf(east), { ...reportOf(west), group: alsoPrimary }] }],
 ])('although the primary takes writes, gdf status exits 1 and says: %s', (sentence, changes) => {
   expect([canAllWrite(statusOf({})), canAllWrite(statusOf(changes))]).toEqual([true, false]);
   expect(shown(changes)).toContain(sentence);
@@ -134,7 +134,7 @@ test('gdf status takes an old view for a lag, and not for a second primary, righ
   const intent = { ...takingOver.intent, kind: 'switchover', verifiedAt: new Date(now).toISOString() };
   const regions = [stale, { ...reportOf(west), group: alsoPrimary, incident: answered({ intent }) }] as RegionReading[];
   expect(canAllWrite(statusOf({ regions }))).toBe(true);
-  expect(shown({ regions })).toMatch(/Nothing to do.\n.*us-east-1 does not show the switchover yet/);
+  expect(shown({ regions })).toMatch(/Nothing to do.\n.*us-east-1 does not report the switchover yet/);
 });
 
 test('gdf status shows a lag only while data arrives', () => {
@@ -153,7 +153,7 @@ test('gdf status takes the automation from the deployment, and never from a file
   expect(deployed({ DEPLOYMENT: `${configurationHash(config)}/code` })).toMatchObject({ automation: 'auto' });
   expect(automationKnown({ configured: undefined, read: answered(undefined) }, now).automation).toBe('unknown');
   const regions = [{ ...reportOf(east), deployed: deployedAs('approve') }];
-  expect(shown({ regions })).toContain('differs from what is deployed in us-east-1. The file has automation auto');
+  expect(shown({ regions })).toContain('differs from what is deployed in us-east-1. The file sets automation to auto');
 });
 
 test('gdf status does not ask for an answer that people were told to leave', () => {
@@ -180,7 +180,9 @@ test('gdf status shows no outage before the first check', () => {
 test('gdf status does not say that a refused promotion moved the primary', () => {
   const refusedAt = new Date(now).toISOString();
   const text = shown({ lastChange: { ...takingOver.intent, refusedAt } as Intent });
-  expect(text).toContain('was asked to move the primary from us-east-1 to us-west-2; the request had no effect');
+  expect(text).toContain(
+    'requested that ElastiCache move the primary from us-east-1 to us-west-2; the request had no effect',
+  );
 });
 
 const at = (seconds: number): string => new Date(now - seconds * 1000).toISOString();
@@ -218,11 +220,11 @@ test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
   [
     'a Reconcile that has stopped',
     remembering(undefined, { checkedAheadAt: at(7201) }),
-    /has not checked for two hours/,
+    /has not run its checks for two hours/,
   ],
   ['checks that an outage suspends', uncheckedIn({}), /skips its readiness checks during an outage/],
   ['checks that wait for a move to settle', uncheckedIn({ servedSince: at(240) }), /skips its readiness checks/],
-  ['checks that did not resume', uncheckedIn({ servedSince: at(660) }), /has not checked for two hours/],
+  ['checks that did not resume', uncheckedIn({ servedSince: at(660) }), /has not run its checks for two hours/],
   ['a problem that may still pass', remembering(), /StandbyDown in us-west-2 would currently block a failover/],
   [
     'an alarm',
@@ -295,7 +297,7 @@ test('gdf ready names the setting for a cache that is too large, and a policy th
   const readiness = { datastore: 'sessions', region: west, checkedAt: new Date().toISOString(), findings };
   const lines = readinessLines({ config }, readiness).map((line) => rendered(line, false));
   expect(lines.join('\n')).toMatch(
-    /stop a failover: CacheTooLarge.*functionMemory.*Access is denied: an explicit deny/s,
+    /block a failover: CacheTooLarge.*functionMemory.*Access is denied: an explicit deny/s,
   );
 });
 
@@ -324,9 +326,11 @@ test('while Route 53 cannot be read, gdf status says whether the flag stands in 
       record: dark,
       flag: { name: 'ha.example.com', refuge: east, isRaised: answered(isRaised) },
     });
-  expect(withFlag(true)).toContain('Clients of ha.example.com reach the primary: the takeover flag points them there.');
+  expect(withFlag(true)).toContain(
+    'Clients that use ha.example.com can reach the primary: the takeover flag points them there.',
+  );
   expect(withFlag(false)).toContain(
-    'Clients of ha.example.com may be unable to reach the primary: they resolve through that DNS record.',
+    'Clients that use ha.example.com may be unable to reach the primary: they resolve through that DNS record.',
   );
 });
 
@@ -335,7 +339,7 @@ test('a copy of the parameter that names the right Region and another host stran
   const regions = [reportOf(east), { ...reportOf(west), published } as RegionReading];
   expect(canAllWrite(statusOf({ regions }))).toBe(false);
   expect(shown({ regions })).toContain(
-    'parameter of us-west-2 cannot reach the primary: the parameter points to typo.example.com',
+    'parameter in us-west-2 cannot reach the primary: the parameter points to typo.example.com',
   );
 });
 
@@ -366,7 +370,9 @@ test('gdf status does not lead clients back to an old primary while the new one 
 test('gdf ready says so if it could not read the alarms', () => {
   const readiness = { datastore: 'sessions', region: west, checkedAt: new Date().toISOString(), findings: [] };
   const lines = readinessLines({ config }, { ...readiness, unreadAlarms: 'access is denied' });
-  expect(lines.map((line) => rendered(line, false)).join('\n')).toMatch(/checked at .*not known.*access is denied/s);
+  expect(lines.map((line) => rendered(line, false)).join('\n')).toMatch(
+    /checked at .*Could not determine.*access is denied/s,
+  );
 });
 
 test('behind a cut link, gdf status gives no all-clear, and gdf ready fails for the standby', () => {
@@ -419,7 +425,9 @@ test.each<[what: string, RegionReading[], verdict: object]>([
 test('while Route 53 cannot be read, gdf status repeats what the primary knows of the record', () => {
   const standing = [{ reason: 'RecordNotChanged', detail: 'd', firstSeenAt: at(60), lastSeenAt: at(0) }];
   const regions = [{ ...reportOf(east), ...remembering(undefined, { standing }) }];
-  expect(shown({ datastore: withRecord, record: dark, regions })).toContain('Point the clients of cache.example.com');
+  expect(shown({ datastore: withRecord, record: dark, regions })).toContain(
+    'Point the clients that use cache.example.com',
+  );
 });
 
 test('a check that fails soon after an outage does not hide the end of that outage', () => {

@@ -53,13 +53,13 @@ test('while automation is off, no page promises that Reconcile corrects the DNS 
   const evidence = { ...state.assessment.evidence, automation: 'off' };
   const verification = { ...state.verification, differenceCodes: ['RecordNotChanged'] };
   const paused = { ...state, assessment: { ...state.assessment, evidence }, verification };
-  const output = { ...outcome, degraded: ['the DNS record leads to us-east-1'] };
+  const output = { ...outcome, degraded: ['the DNS record points to us-east-1'] };
   const { facts } = await failoverWorkflow.pageOf(session, {
     arn,
     end: { status: 'SUCCEEDED', output },
     state: paused,
   });
-  expect(facts.map(printed).join()).toContain('Reconcile does not try again');
+  expect(facts.map(printed).join()).toContain('Reconcile will not retry');
 });
 
 test('after somebody stopped a game day, its page says that the primary may be away from home', async () => {
@@ -73,7 +73,7 @@ test('after a failover that could not change the DNS record, gdf says that its c
   const publication = [state.publication[0], { failed: { Error: 'TimeoutError' } }];
   const end = { status: 'SUCCEEDED', output: outcome } as const;
   const page = await failoverWorkflow.pageOf(session, { arn, end, state: { ...state, publication } });
-  expect(composed(page, config).line).toMatch(/Clients of sessions\.\S+ cannot reach the primary: DNS points to/);
+  expect(composed(page, config).line).toMatch(/Clients that use sessions\.\S+ cannot reach the primary: DNS points to/);
 });
 
 test.each([

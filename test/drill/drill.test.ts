@@ -36,7 +36,7 @@ const violations: readonly (readonly [check: string, change: Partial<Observation
   [
     'parameters-agree',
     { published: { [east]: published(east, 1), [west]: published(west) } },
-    /of us-east-1 points to us-east-1/,
+    /in us-east-1 points to us-east-1/,
   ],
   ['record-agrees', { record: { target: endpointOf(east), epoch: `2 ${west}` } }, /points to sessions-use1/],
   ['clients-came-back', writingOnlyIn(east), /never wrote to us-west-2/],
@@ -52,7 +52,7 @@ const violations: readonly (readonly [check: string, change: Partial<Observation
   ['old-primary-silent', plus(changed(63, `3 ${east}`)), /point to us-east-1/],
   ['executions-ended', without('SUCCEEDED'), /one is still running/],
   ['functions-healthy', plus(failed(west)), /Probe in us-west-2: boom/],
-  ['people-were-told', without('failover'), /no page came before the failover/],
+  ['people-were-told', without('failover'), /no page was sent before the failover/],
   [
     'no-promise-broken',
     { broken: [{ id: 'N1', at: at(1), what: 'nothing confirmed it' }] },
@@ -130,7 +130,7 @@ test('the summary lists every check, with the violations of the failed ones', ()
     .map((line) => rendered(line, false))
     .join('\n');
   for (const { title } of made.checks) expect(text).toContain(title);
-  expect(text).toMatch(/FAILED {2}us-east-1 replicates us-west-2\n +its link to the new primary is down/);
+  expect(text).toMatch(/FAILED {2}us-east-1 replicates from us-west-2\n +its link to the new primary is down/);
   expect([made.held, text.includes('15 of 16 checks passed')]).toEqual([false, true]);
   // The names of the milestones are for programs.
   expect(made.timeline.filter(({ milestone }) => text.includes(` s  ${milestone}\n`))).toEqual([]);
@@ -217,7 +217,7 @@ test.each([
   ['--switchover --game-day', /^--switchover and --game-day are different drills: specify only one$/],
   ['--restore --kind memcached', /^--kind expects serverless or node, not 'memcached'$/],
   ['--stale-reads', /^--stale-reads is a proxy setting: add --proxy$/],
-  ['--restore --proxy --stale-reads', /leave out --proxy and --stale-reads$/],
+  ['--restore --proxy --stale-reads', /remove --proxy and --stale-reads$/],
   ['--kind node', /add --restore$/],
   ['--restore --kind node --cluster-mode', /remove --cluster-mode$/],
   ['--restore --kind node --config own.ts', /^--kind only applies to the demo/],

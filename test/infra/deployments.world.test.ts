@@ -112,20 +112,24 @@ const place = (stack: Stack, config: Config) =>
   stackContext(new Construct(stack, config.name ?? 'Failover'), { config, among: [region] });
 
 test.each<[string, Partial<Config>, string]>([
-  ['the name', { name: undefined }, 'give each configuration a name of its own'],
+  ['the name', { name: undefined }, 'give each configuration its own name'],
   [
     'a Global Datastore',
     { datastores: { other: sessions } },
-    'datastores.other.globalReplicationGroupId: the unnamed deployment controls ldgnf-sessions already',
+    'datastores.other.globalReplicationGroupId: the unnamed deployment already controls ldgnf-sessions',
   ],
   [
     'a member',
     { datastores: { other: { ...ofStaging, replicationGroups: sessions.replicationGroups } } },
-    'controls sessions-usw2 already',
+    'already controls sessions-usw2',
   ],
   ['a DNS record', { datastores: { other: { ...ofStaging, dns: sessions.dns } } }, 'datastores.other.dns.record: '],
   ['a backed-up cluster', { backups: everyPart.backups }, 'backups.catalog.replicationGroups: '],
-  ["a cache's name", { datastores: { catalog: ofStaging } }, 'datastores.catalog: the unnamed deployment has this'],
+  [
+    "a cache's name",
+    { datastores: { catalog: ofStaging } },
+    'datastores.catalog: the unnamed deployment also uses this name',
+  ],
 ])('an app whose two deployments share %s is refused', (_, change, line) => {
   const app = new App();
   place(new Stack(app, 'One', { env }), everyPart);
@@ -136,7 +140,7 @@ test.each<[string, Partial<Config>, string]>([
 test('a second configuration without a name of its own is told to get one', () => {
   const app = new App();
   new Stack(app, `failover-${region}`);
-  expect(() => addFailoverStacks(app, everyPart)).toThrow(/^name: expected one that no other configuration has/);
+  expect(() => addFailoverStacks(app, everyPart)).toThrow(/^name: expected a name that no other configuration uses/);
 });
 
 test('a stack takes one deployment, because the ids of its outputs are fixed', () => {

@@ -67,5 +67,5 @@ test('services whose names outgrow the role of Restart are blamed, in one line t
       return onTooLarge(error, config);
     }
   };
-  expect(refusal()).toMatch(/^ecsServices: expected fewer, or shorter names\. \S+RestartRole: a role takes 10 .*$/);
+  expect(refusal()).toMatch(/^ecsServices: expected fewer, or shorter names\. \S+RestartRole: a role can have 10 .*$/);
 });

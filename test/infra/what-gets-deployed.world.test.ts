@@ -29,7 +29,7 @@ test('the table "What gets deployed" of docs/deploy.md has the numbers of the te
     ['`failover-us-east-1`', countsOf(stackOf(stacks, 'failover-us-east-1'))],
     ['`failover-us-west-2`', countsOf(stackOf(stacks, 'failover-us-west-2'))],
     ['`failover-witness-eu-west-1`', countsOf(stackOf(stacks, 'failover-witness-eu-west-1'))],
-    ['together', countsOf(...stacks.values())],
+    ['total', countsOf(...stacks.values())],
   ]);
 });
 

@@ -56,7 +56,7 @@ test.each([
   ['a.json', '{\r\n  "account": "1"\r\n  "regions": []\r\n}', /^.* cannot be used: .*comma expected \(a\.json:3\)$/],
   ['deep.json', '['.repeat(100_000), /^.* cannot be used: its brackets are nested too deeply, .*$/],
   ['large.ts', ' '.repeat(2_000_001), /^.*large\.ts: expected a configuration of at most 2 MB, got 2000001 bytes$/],
-  ['a.yaml', 'account: 1', /^.*a\.yaml: expected a file of TypeScript, JavaScript or JSON, .*$/],
+  ['a.yaml', 'account: 1', /^.*a\.yaml: expected a TypeScript, JavaScript or JSON file, .*$/],
 ])('a mistake in %s gets one line that names its place', async (name, text, line) => {
   expect(await read({ [name]: text }, name)).toMatch(line);
 });
@@ -79,7 +79,7 @@ test.each([
   ['a.ts', `export default (${repeating.replace('"policy"', "'policy'")}) satisfies object;`],
 ])('a key that %s has twice gets a warning, and the last one counts', async (name, text) => {
   const lines = text.split('\n').flatMap((line, index) => (line.includes('policy') ? index + 1 : []));
-  const warning = `${name}: datastores.sessions.policy is written twice, first on line ${lines[0]} and last on line ${lines[1]}.`;
+  const warning = `${name}: datastores.sessions.policy appears twice, first on line ${lines[0]} and last on line ${lines[1]}.`;
   expect(await readAndWarned(name, text)).toEqual({
     result: JSON.stringify(config),
     warnings: [expect.stringContaining(warning)],
@@ -89,12 +89,9 @@ test.each([
 test.each([
   [
     "export default { clientAlarms: [{}, { name: 'a', name: 'b', name: 'c' }] };",
-    'clientAlarms[1].name is written 3 times, in line 1.',
+    'clientAlarms[1].name appears 3 times, on line 1.',
   ],
-  [
-    "const east = 'us-east-1'; export default { network: { [east]: 1, [east]: 2 } };",
-    'network.[east] is written twice',
-  ],
+  ["const east = 'us-east-1'; export default { network: { [east]: 1, [east]: 2 } };", 'network.[east] appears twice'],
   [
     "const usual = { a: 1 }, a = 'b'; export default { ...usual, ...usual, a: 2, [a]: { a: '{ a: 1, a: 2 }' } };",
     undefined,

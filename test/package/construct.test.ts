@@ -40,7 +40,7 @@ test('a second construct in the same account and Region is refused', () => {
   const app = newApp();
   failoverIn(app, { account, region });
   expect(() => failoverIn(app, { account, region }, 'Yours')).toThrow(
-    /^Yours\/Failover: us-east-1 of account 111122223333 has Mine\/Failover already/,
+    /^Yours\/Failover: us-east-1 in account 111122223333 already has Mine\/Failover/,
   );
 });
 
@@ -161,7 +161,7 @@ test('a policy to which nothing can be added stays, and a warning says what it m
   new CfnTopicPolicy(stack, 'Raw', { topics: [topic.topicArn], policyDocument: { Statement: [{ Sid: 'Mine' }] } });
   pagingTopics(stack, { config, region }, { topic: topic });
   expect(sidsIn(stack)).toEqual([['Mine']]);
-  Annotations.fromStack(stack).hasWarning('*', Match.stringLikeRegexp('^Mine/Raw is the policy .* sns:Publish'));
+  Annotations.fromStack(stack).hasWarning('*', Match.stringLikeRegexp('^Mine/Raw is the topic policy .* sns:Publish'));
 });
 
 test.each([
@@ -175,8 +175,8 @@ test.each([
 });
 
 test.each([
-  ['key/1234', 'unless that allows kms:GenerateDataKey. and kms:Decrypt to cloudwatch.amazonaws.com'],
-  ['alias/aws/sns', '^No alarm will page'],
+  ['key/1234', 'unless that policy allows kms:GenerateDataKey. and kms:Decrypt for cloudwatch.amazonaws.com'],
+  ['alias/aws/sns', '^Alarms cannot page'],
 ])('a topic with the imported key %s gets a warning', (key, words) => {
   const stack = newStack();
   const arns = {

@@ -87,7 +87,7 @@ test('gdf proxy writes the scripts of this repository, and warns of VPCs without
   write('proxy.config.ts', read('failover.config.ts').replace(/^ *policy: /m, 'announcePrimary: true, $&'));
   const { out, err } = await start(`${gdf} proxy --config proxy.config.ts --to proxy --json`, inAccount).ended;
   for (const [name, text] of proxyFiles(JSON.parse(out))) expect(read(`proxy/${name}`)).toBe(text);
-  expect(err).toContain('no reachesOthers in us-east-1 and us-west-2');
+  expect(err).toContain('does not set reachesOthers in us-east-1 and us-west-2');
   expect(err).toContain('only if announcePrimary is deployed');
 });
 
@@ -103,7 +103,7 @@ test('2. the sandbox plays that file at once and without a warning, and its bann
   const { out, err } = await sandbox.prints('Ctrl-C');
   // Only how it differs from the account, and the steps of its start.
   expect(err).toMatch(/^The sandbox differs from your account:\n( {2}sessions: .+\n)+\n(.+ …\n)+$/);
-  expect(out).toContain('plays failover.config.ts');
+  expect(out).toContain('simulates failover.config.ts');
   expect(out.split('\n').slice(0, 4)).toContainEqual(expect.stringContaining(commands.blackout));
 });
 
@@ -122,7 +122,7 @@ test('2. the application writes through the proxy, with the command and the URL 
 });
 
 test('3. the Region is lost', async () => {
-  expect(await run(commands.blackout, onPort)).toBe('us-east-1 is dark\n');
+  expect(await run(commands.blackout, onPort)).toBe('us-east-1 is unreachable\n');
 });
 
 /** The CDK takes seconds to validate templates. Other tests validate those of this repository, which are the same. */
@@ -317,14 +317,14 @@ test('the settings for automatic failover are accepted in the file that gdf init
 
 test('3. the application writes again, and its data is there', async () => {
   await sandbox.prints('FAILED OVER');
-  expect(await run(commands.explain)).toContain('a step is left');
+  expect(await run(commands.explain)).toContain('a step is incomplete');
   await eventually(() => application.set('after', 'the failover'));
   expect(await application.get('before')).toBe('the outage');
 });
 
 /** The failback is only parsed, because it waits for minutes. The tests in test/world play switchovers. */
 test('4. the Region comes back, and gdf accepts the failback', async () => {
-  expect(await run(commands.heal, onPort)).toBe('us-east-1 is back\n');
+  expect(await run(commands.heal, onPort)).toBe('us-east-1 has recovered\n');
   await parseOnly(commands.failBack.replace('npx ', ''));
 });
 

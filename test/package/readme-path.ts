@@ -13,7 +13,7 @@ const [init = '', example = '', validate = '', ...rehearsal] = commandsUnder('RE
 const [up = '', proxy = '', haproxy = '', _application, blackout = '', approve = '', status = '', ...rest] = rehearsal;
 const [explain = '', heal = '', failBack = ''] = rest;
 const [bootstrap = '', _diff, deploy = ''] = commandsUnder('docs/deploy.md', '3. Deploy');
-const [initTrial = '', deployTrial = ''] = commandsUnder('docs/trial.md', 'Make a test datastore').slice(-2);
+const [initTrial = '', deployTrial = ''] = commandsUnder('docs/trial.md', 'Create a test datastore').slice(-2);
 
 /** The commands of the README's path for a failover, and of the pages to which it leads. */
 export const commands = {

@@ -24,7 +24,7 @@ sideBySide({
   'a burst reaches the cache with few handshakes at a time': async ({ east, west, start }) => {
     const edit = (text: string) =>
       text
-        .replace('MOST_HANDSHAKES = 100', 'MOST_HANDSHAKES = 3')
+        .replace('MAX_HANDSHAKES = 100', 'MAX_HANDSHAKES = 3')
         .replace(/(SILENT|HESITATION|CHECK)_S = [\d.]+/g, '$1_S = 600');
     const proxy = await start({ edit });
     await proxy.connectedTo(east);
@@ -88,7 +88,7 @@ sideBySide({
     const { east, start } = stage;
     await east.demote();
     // Without tickets, the client is still held when the route opens, as in the crowd after an outage.
-    const edit = (text: string) => text.replace('MOST_HANDSHAKES = 100', 'MOST_HANDSHAKES = 0');
+    const edit = (text: string) => text.replace('MAX_HANDSHAKES = 100', 'MAX_HANDSHAKES = 0');
     const proxy = await start({ edit, tls: false, members: [await east.trickling(() => 0)] });
     const leaving = proxy.connect();
     await east.checked();

@@ -31,7 +31,7 @@ sideBySide({
     await second.stop();
     const other = await start({ env, members: [east, west, third] });
     await other.connectedTo(east);
-    await other.says('contains no epoch of these members');
+    await other.says('holds no epoch of these members');
   },
 
   'an epoch in format 1 is dropped only when all members answer, and all keys name the only master': async (stage) => {
@@ -167,7 +167,7 @@ sideBySide({
   },
 
   'a stopped process without a successor does not keep connections for ever': async ({ east, start }) => {
-    const proxy = await start({ edit: (text) => text.replace('ALONE_S = 30', 'ALONE_S = 1') });
+    const proxy = await start({ edit: (text) => text.replace('MAX_ISOLATION_S = 30', 'MAX_ISOLATION_S = 1') });
     const connection = await proxy.connectedTo(east);
     process.kill(proxy.pid, 'SIGUSR1');
     await connection.ends();

@@ -104,7 +104,7 @@ test('an approval that only stood in for a confirmation that is not configured i
     const assessment = { ...state.assessment, decision, evidence: { ...evidence, confirmations, isUnconfirmable } };
     return jsonOf({ run: { ...run, state: { ...state, assessment } } }).decision?.reason;
   };
-  expect(reasonIf(true)).toContain('No other confirmation is configured, so the approval was used instead.');
+  expect(reasonIf(true)).toContain('No other confirmation is configured, so the approval took its place.');
   expect(reasonIf(undefined)).toContain('The blockers are listed below. The promotion was approved.');
 });
 
@@ -134,16 +134,16 @@ const withDns = (dns: unknown, error?: typeof timedOut, dnsTarget?: string) =>
 test('a failed change of the DNS record is a failed step, and its clients are told apart', () => {
   const { json, html } = withDns({ failed: timedOut }, timedOut);
   expect(json.happenings.filter(({ what }) => what.includes('DNS'))).toMatchObject([
-    { what: 'The run cannot update the DNS record', detail: 'No answer came in time.', isFailed: true },
+    { what: 'The run cannot update the DNS record', detail: 'The request timed out.', isFailed: true },
   ]);
   expect(json.verdict.sentences).toContain('Clients could not write for about 46 s. DNS clients waited longer.');
   expect(html).not.toContain('smithy');
 });
 
 test.each([
-  [endpointOf(west), /points to us-west-2 now/, 'changed after this run'],
-  [endpointOf(east), /still had the old address/, 'no answer came in time'],
-  [undefined, /still had the old address/, 'no answer came in time'],
+  [endpointOf(west), /now points to us-west-2/, 'changed after this run'],
+  [endpointOf(east), /still had the old address/, 'the request timed out'],
+  [undefined, /still had the old address/, 'the request timed out'],
 ])('if the run left the DNS record, and it now points to %s, the report says %s', (target, words, about) => {
   const { verdict, published } = withDns({ failed: timedOut }, timedOut, target).json;
   expect(verdict.sentences.at(-1)).toMatch(words);
@@ -156,8 +156,8 @@ test('if the run raised the flag, the report says when, and what its clients sti
     Cause: JSON.stringify({ errorMessage: '[FlagRaised] Route 53 did not respond' }),
   };
   expect(withDns({ failed: raised }, raised).json.verdict.sentences.slice(-2)).toEqual([
-    expect.stringContaining('It raised the flag instead after 45 s'),
-    expect.stringContaining("still had to wait for Route 53's health check"),
+    expect.stringContaining('Instead, it raised the takeover flag after 45 s'),
+    expect.stringContaining('then had to wait for the Route 53 health check'),
   ]);
 });
 
@@ -228,15 +228,15 @@ test.each([
 });
 
 test('the report of a failed run names the error and the last step', () => {
-  const error = { Error: 'VerificationFailed', Cause: JSON.stringify({ errorMessage: 'no shard took a write' }) };
+  const error = { Error: 'VerificationFailed', Cause: JSON.stringify({ errorMessage: 'no shard accepted a write' }) };
   const failed = { ...run, status: 'FAILED', output: undefined, state: { ...state, error } };
   expect(jsonOf({ run: failed }).loss).toMatchObject({ verdict: 'possible', from: 'us-east-1' });
   expect(jsonOf({ run: failed }).verdict).toEqual({
     mark: 'bad',
     headline: 'The run failed: VerificationFailed',
     sentences: [
-      expect.stringContaining('began to fail'),
-      'No shard took a write.',
+      expect.stringContaining('started failing'),
+      'No shard accepted a write.',
       'By then, us-west-2 was the primary and was accepting writes.',
     ],
   });
@@ -265,7 +265,7 @@ test('for a run of the previous release, the report has only the outcome from th
 test.each([
   [
     { separation: { epoch: state.promotion.epoch, calledAt: state.promotion.calledAt, approvedBy: 'ann' } },
-    /separate us-west-2/,
+    /separation of us-west-2/,
   ],
   [
     { promotionError: { Error: 'PromotionRefused', Cause: 'not now' } },

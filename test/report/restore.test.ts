@@ -197,5 +197,5 @@ test('the report of a restore without a backup says that the cache started empty
   const report = reportAfter({}, { backup: undefined, dataFrom: undefined, notes: [] });
   expect(report.verdict.headline).toBe('sessions was restored in us-west-2 as an empty cache');
   expect(htmlOf(report)).toContain('The cache started empty');
-  expect(htmlOf(report)).not.toMatch(/loaded the backup|Age of the data|are back/);
+  expect(htmlOf(report)).not.toMatch(/load the backup|Age of the data|have reappeared/);
 });

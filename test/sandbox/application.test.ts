@@ -46,11 +46,14 @@ test('the demo gets a service for each cache that the command reads', () => {
 test.each([
   [{ cache: 'catalog' }, /^backups\.catalog: without services, nothing restarts your application: add ecsServices/],
   [{ env: ['A=catalog/primary'] }, /^backups\.catalog\.ecsServices: .* list sandbox\/application in us-east-1$/],
-  [{ cache: 'carts' }, /^--cache: unknown datastore or cache 'carts'; there is sessions, catalog$/],
-  [{ env: ['A=carts/port'] }, /^--env A=carts\/port: no datastore or cache/],
+  [
+    { cache: 'carts' },
+    /^--cache: there is no datastore or cache named 'carts'; the configuration has sessions, catalog$/,
+  ],
+  [{ env: ['A=carts/port'] }, /^--env A=carts\/port: there is no datastore or cache/],
   [{ env: ['A=configuration'] }, /^--env A=configuration: sessions has only primary, reader, port, /],
-  [{ env: ['A'] }, /^--env takes VARIABLE=parameter/],
-  [{ run: ' ' }, /^--run takes the command/],
+  [{ env: ['A'] }, /^--env expects VARIABLE=parameter/],
+  [{ run: ' ' }, /^--run expects the command/],
   [{ run: undefined, env: ['A=port'] }, /add --run/],
   [{ run: undefined, 'no-peering': true }, /^--no-peering .* add --run/],
 ])('with a configuration of the user, %j gets one line', (flags, line) => {
@@ -73,12 +76,12 @@ test.each([
 });
 
 const real = { REDIS_URL: 'redis://:secret@real.example' };
-const cutOff = /^Without peering, a task gets no-peering\.invalid/;
+const cutOff = /^Without peering, tasks receive no-peering\.invalid/;
 const alone = { run: 'app', 'no-peering': true };
 test.each([
   ['no services', demo, {}, real, []],
-  ['services', listed, {}, real, [/assumes a path .* use --run with --no-peering/]],
-  ['a command', listed, { run: 'app' }, {}, [/assumes a path .* add --no-peering/]],
+  ['services', listed, {}, real, [/assumes that your VPCs are connected.* use --run with --no-peering/]],
+  ['a command', listed, { run: 'app' }, {}, [/assumes that your VPCs are connected.* add --no-peering/]],
   ['an inherited URL', listed, alone, real, [cutOff, /^Your command inherits REDIS_URL .* --env REDIS_URL=url/]],
   ['an inherited URL beside another', listed, { ...alone, env: ['URL=url'] }, real, [cutOff, /inherits REDIS_URL/]],
   ['an inherited URL that is replaced', listed, { ...alone, env: ['REDIS_URL=url'] }, real, [cutOff]],

@@ -99,12 +99,12 @@ test('every intrinsic function resolves', async () => {
 });
 
 test.each([
-  [{ Ref: 'Missing' }, 'Ref names Missing'],
+  [{ Ref: 'Missing' }, 'Ref refers to Missing'],
   [{ 'Fn::GetAtt': ['Missing', 'Arn'] }, 'Missing.Arn, which is not a resource'],
-  [{ 'Fn::GetAtt': ['Role', 'Colour'] }, 'Role.Colour, which has no such attribute'],
-  [{ 'Fn::Sub': 'x-${Missing}' }, 'Ref names Missing'],
-  [{ 'Fn::Transform': {} }, 'Fn::Transform is not known'],
-  [{ 'Fn::Select': [3, ['a']] }, 'Fn::Select finds nothing'],
+  [{ 'Fn::GetAtt': ['Role', 'Colour'] }, 'Role.Colour, which is not an attribute'],
+  [{ 'Fn::Sub': 'x-${Missing}' }, 'Ref refers to Missing'],
+  [{ 'Fn::Transform': {} }, 'Fn::Transform is not supported'],
+  [{ 'Fn::Select': [3, ['a']] }, 'Fn::Select has no item'],
 ])(
   'the role name %j fails with one line that names the stack, the logical id and the type',
   async (RoleName, words) => {
@@ -265,9 +265,11 @@ test('a bucket replicates to another one, and its policy can admit ElastiCache',
 
   const asked = ['s3:PutObject', 's3:GetObject'];
   expect(targets.s3.refused({ bucket: 'home', key: 'a' }, elasticache.Service, asked)).toEqual(['s3:GetObject']);
-  await expect(deploy({ Resources: { ...resources, Policy: policy(encrypted) } })).rejects.toThrow('does not honour');
+  await expect(deploy({ Resources: { ...resources, Policy: policy(encrypted) } })).rejects.toThrow(
+    'does not support statement',
+  );
   const bare = { ...resources, Away: { Type: 'AWS::S3::Bucket' } };
-  await expect(deploy({ Resources: bare })).rejects.toThrow('S3 replicates between versioned buckets');
+  await expect(deploy({ Resources: bare })).rejects.toThrow('both buckets must exist and be versioned');
 });
 
 test('a schedule that fires late tells its target the time for which it was planned', async () => {

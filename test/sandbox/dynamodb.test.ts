@@ -92,7 +92,7 @@ test.each([
   const { call, history } = await setUp();
   await expect(call('UpdateItem', { TableName, Key: keyOf('x'), ...members })).rejects.toMatchObject({
     code: 'ValidationException',
-    message: expect.stringContaining("The sandbox's DynamoDB does not know"),
+    message: expect.stringContaining("The sandbox's DynamoDB does not support"),
   });
   expect(history.entries).toEqual([]);
 });

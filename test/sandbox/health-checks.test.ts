@@ -65,5 +65,5 @@ test('a checker gets no object that the policy keeps from its address, and takes
 });
 
 test('a policy that Block Public Access would refuse is refused', () => {
-  expect(() => aPair({ range: '0.0.0.0/1' })).toThrow('does not honour statement');
+  expect(() => aPair({ range: '0.0.0.0/1' })).toThrow('does not support statement');
 });

@@ -142,7 +142,7 @@ const file = { SnapshotArnsToRestore: [`arn:aws:s3:::${bucket}/none.rdb`] };
 test.each<[object, Partial<Behaviour>, string]>([
   [{ ServerlessCacheName: 'carts' }, {}, 'already exists'],
   [{ SubnetIds: ['subnet-1'] }, { flaws: { 'subnet-1': 'absent' } }, 'subnet-1 does not exist'],
-  [{ SecurityGroupIds: ['sg-1'] }, { flaws: { 'sg-1': 'unfit' } }, 'sg-1 does not exist, or cannot be used'],
+  [{ SecurityGroupIds: ['sg-1'] }, { flaws: { 'sg-1': 'unfit' } }, 'sg-1 does not exist or cannot be used'],
   [{ UserGroupId: 'shop' }, { flaws: { shop: 'absent' } }, 'User group shop not found'],
   [{ MajorEngineVersion: '8.1' }, {}, 'no major version 8.1'],
   [file, {}, 'none.rdb does not exist'],

@@ -16,13 +16,13 @@ const said = (change: object) => {
 };
 
 test.each([
-  [{}, /^ {2}sessions, catalog: cluster mode disabled\. Set clusterMode: true/m],
+  [{}, /^ {2}sessions, catalog: cluster mode is disabled\. Set clusterMode: true/m],
   [
     { clusterMode: true },
-    /^ {2}sessions, catalog: always 2 shards.*\n {2}sessions: a secondary responds to writes with MOVED/m,
+    /^ {2}sessions, catalog: there are always 2 shards.*\n {2}sessions: a secondary responds to writes with MOVED/m,
   ],
   [{ access: { tls: true, auth: { iam: { user: 'failover' } } } }, /any IAM token/],
-  [{ kind: 'node' }, /^ {2}sessions: cluster mode disabled.*\n$/m],
+  [{ kind: 'node' }, /^ {2}sessions: cluster mode is disabled.*\n$/m],
   [{ kind: 'serverless' }, /^ {2}catalog: a restore always loads the backup in the sandbox/m],
   [{ clusterMode: false }, /^$/],
 ])('the sandbox names the caches that it plays otherwise than AWS: %j', (change, words) => {

@@ -105,12 +105,12 @@ test('the sandbox accepts commands from other terminals, and ends all its proces
   const { port } = new URL(card.endpoint);
   expect(await sandbox('blackout', 'us-east-1', '--port', port)).toMatchObject({
     status: 0,
-    out: 'us-east-1 is dark\n',
+    out: 'us-east-1 is unreachable\n',
   });
-  expect((await sandbox('status', '--port', port)).out).toMatch(/^ {2}us-east-1 +dark$/m);
+  expect((await sandbox('status', '--port', port)).out).toMatch(/^ {2}us-east-1 +unreachable$/m);
   expect((await sandbox('heal', 'us-east-1', '--port', port)).status).toBe(0);
   expect((await sandbox('cut', 'us-east-1', 'us-west-2', '--port', port)).status).toBe(0);
-  expect((await sandbox('status', '--port', port)).out).toMatch(/^ {2}us-east-1 +cut from us-west-2$/m);
+  expect((await sandbox('status', '--port', port)).out).toMatch(/^ {2}us-east-1 +cut off from us-west-2$/m);
   expect((await sandbox('mend', 'us-east-1', 'us-west-2', '--port', port)).status).toBe(0);
   expect((await sandbox('status', '--port', port)).out).toMatch(/^ {2}us-east-1 +up$/m);
   expect(await sandbox('blackout', 'mars', '--port', port)).toEqual({
@@ -132,7 +132,7 @@ test('the sandbox accepts commands from other terminals, and ends all its proces
 
 test.each([
   [file, /^script\/drill: datastores\.carts: the drill needs policy\.automation 'auto', and .*\n$/],
-  [inChina, /^script\/drill: regions: the sandbox cannot play cn-north-1, .*\n$/],
+  [inChina, /^script\/drill: regions: the sandbox cannot simulate cn-north-1, .*\n$/],
   ['missing.ts', /^script\/drill: --config: there is no file .*missing\.ts\n$/],
 ])('a configuration that the drill cannot play gets one line (%#)', async (config, line) => {
   expect(await run(process.execPath, ['sandbox/drill.ts', '--config', config])).toMatchObject({

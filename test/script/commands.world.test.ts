@@ -79,7 +79,7 @@ test.each([
   ['wat', "sandbox: unknown command 'wat': see npm run sandbox -- --help\n"],
   ['up --wat', "sandbox: Unknown option '--wat': see npm run sandbox -- --help\n"],
   ['up --demo --config mine.ts', 'sandbox: specify either --demo or --config\n'],
-  ['cut us-east-1', 'sandbox: cut takes <region> <region>: see npm run sandbox -- --help\n'],
+  ['cut us-east-1', 'sandbox: cut expects <region> <region>: see npm run sandbox -- --help\n'],
 ])('the invalid command "sandbox %s" prints one line and ends with status 2', async (args, err) => {
   expect(await sandbox(...args.split(' '))).toEqual({ status: 2, out: '', err });
 });

@@ -105,7 +105,7 @@ const withScript: Story = {
     const before = await user.templateOf(standby);
     const datastores = Object.fromEntries(Object.values(demo.datastores).map((each) => ['carts', each]));
     await user.exports({ ...withoutBackups, datastores });
-    await assert.rejects(user.script(), /lose their protection.*: (sessions catalog|catalog sessions)\n/);
+    await assert.rejects(user.script(), /removes their protection.*: (sessions catalog|catalog sessions)\n/);
     assert.deepEqual(await user.templateOf(standby), before);
   },
   'it removes a cache from one Region alone': async (user) => {

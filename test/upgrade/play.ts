@@ -243,7 +243,9 @@ const upgrades: readonly Upgrade[] = [
         // With timestamps in the stream, only two Regions of this version can prove that nothing was lost.
         stage.caches.behaviour.timestamps = false;
         await stage.people.start(stage.preferred, { mode: 'switchover' });
-        await untilPaged(stage, 'No acknowledged write was lost.', 5 * minute);
+        // The target Region sends the page, and the release has its own wording.
+        const lossless = old === 'target' ? 'No acknowledged write was lost.' : 'No acknowledged writes were lost.';
+        await untilPaged(stage, lossless, 5 * minute);
       },
     }),
   ),
@@ -254,7 +256,7 @@ const upgrades: readonly Upgrade[] = [
     play: async (stage) => {
       stage.caches.kill(stage.primary);
       await untilAsked(stage);
-      await untilPaged(stage, 'a test write in us-east-1 itself fails', minute);
+      await untilPaged(stage, 'test writes from within us-east-1 are failing', minute);
       await stage.people.approve(stage.preferred, 'ann');
       await promoted(stage);
       stage.caches.restart(stage.primary);
@@ -316,7 +318,7 @@ const playOne = async (
 
 /** No key is created beside a Region that runs a release, and that Region writes neither `url` nor `address`. */
 const isLacking = (difference: string, region: string): boolean =>
-  new RegExp(`^the key .* nothing$|/(url|address) of ${region} says nothing,`).test(difference);
+  new RegExp(`^the key .* nothing$|/(url|address) in ${region} contains nothing,`).test(difference);
 
 /** A release has no `Restart`, but runs under the templates of this version. */
 const notDeployed: Code = { inWorld: () => async () => ({}) };

@@ -25,7 +25,7 @@ withRelease(`beside ${sixthRelease}, no restore brings back what an empty one ha
     stage.caches.store(home, 300, { prefix: 'job' });
     await stage.advance(minuteMs);
     await gdf('gdf backup catalog');
-    const refusal = /us-west-2 runs an older release, which has no --empty: upgrade it/;
+    const refusal = /us-west-2 runs an older release that does not support --empty: upgrade it/;
     expect(await gdf(`gdf restore catalog --empty --region ${away}`)).toMatchObject(saying(2, refusal));
 
     stage.caches.kill(home);
@@ -34,6 +34,7 @@ withRelease(`beside ${sixthRelease}, no restore brings back what an empty one ha
     expect(await gdf('gdf restore catalog --empty')).toMatchObject(saying(0, /restored in us-east-1 without data/));
     await stage.advance(5 * minuteMs);
     const again = `gdf restore catalog --region ${away} --keep-clients`;
+    // The other Region still runs the release, so this is the release's wording.
     expect(await gdf(again)).toMatchObject(saying(1, /there is no complete backup here/));
 
     mend();

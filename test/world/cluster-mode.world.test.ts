@@ -111,7 +111,7 @@ test("the sandbox's commands write to the cluster in use, kill it and revive it"
     /catalog in cluster mode, .*127\.0\.1\.51 clustercfg\.catalog-use1-b\./s,
   );
   await actions.kill(world, ['catalog']);
-  expect((await write())[0]).toContain('FAILED: no answer');
+  expect((await write())[0]).toContain('FAILED: no response');
   await actions.revive(world, ['catalog']);
   expect(await write()).toEqual(tookIt);
 });

@@ -76,5 +76,5 @@ test("the sandbox's commands mean the cluster in use", async () => {
   expect(actions.status(world).join('\n')).toMatch(/available +catalog-use1\n.*dead +catalog-use1-b, in use/);
   await actions.revive(world, [cache]);
   expect(await write()).toContain('writes:parameter is 1');
-  await expect(actions.kill(world, ['sessions'])).rejects.toThrow('there is catalog');
+  await expect(actions.kill(world, ['sessions'])).rejects.toThrow('choose from catalog');
 });
