@@ -20,7 +20,7 @@ export const proxy = async (
   const unknown = rows.find((row) => !names.includes(row));
   if (unknown !== undefined) throw new SandboxError(`there is no row called ${unknown}; there are ${names.join(', ')}`);
   if (!findHaproxy())
-    return console.log('\nThe proxy is not used, because HAProxy is missing: run script/bootstrap --proxy');
+    return console.log('\nThe proxy benchmarks are skipped because HAProxy is missing: run script/bootstrap --proxy');
   if (rows.includes('throughput')) await onPair(throughput);
   if (rows.includes('memory')) await onPair(memory);
   await figures(rows);

@@ -56,7 +56,7 @@ export const run = async (command: readonly string[], { cwd = root, env }: RunOp
 export const buildWith = async (toolchain: Toolchain, name = toolchain.language): Promise<Built | Missing> => {
   for (const command of toolchain.needs)
     if ((await run(command).catch(() => undefined)) === undefined)
-      return { missing: `${toolchain.language} is not used, because \`${command.join(' ')}\` fails on this machine.` };
+      return { missing: `${toolchain.language} is skipped because \`${command.join(' ')}\` fails on this machine.` };
   const folder = path.join(root, '.sandbox/clients', name.toLowerCase());
   mkdirSync(folder, { recursive: true });
   return toolchain.build(folder);

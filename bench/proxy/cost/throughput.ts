@@ -23,7 +23,7 @@ export const throughput = async (pair: Pair): Promise<void> => {
   const [tool] = ['valkey-benchmark', 'redis-benchmark'].flatMap(
     (name) => findProgram(name, process.env.PATH ?? '') ?? [],
   );
-  if (!tool) return console.log('\nThroughput is not used, because redis-benchmark is not on the PATH.');
+  if (!tool) return console.log('\nThroughput is skipped because redis-benchmark is not on the PATH.');
   const unsteered = await startHaproxy(new Map([[configFile, unsteeredConfig(pair)]]));
   cleanup.add(unsteered.stop);
   const socket = path.join(path.dirname(caFile), 'proxy.sock');
