@@ -30,12 +30,14 @@ const updatable: Readonly<Record<string, readonly string[]>> = {
   [role]: ['Description', 'Policies'],
   [policy]: ['PolicyDocument'],
   [managedPolicy]: ['PolicyDocument'],
-  [lambdaFunction]: ['Code', 'Environment', 'LoggingConfig', 'Role'],
+  [lambdaFunction]: ['Code', 'Description', 'Environment', 'LoggingConfig', 'Role'],
   // A running execution keeps its definition, in AWS and in the sandbox.
   // https://docs.aws.amazon.com/sdkfornet/v3/apidocs/items/StepFunctions/TUpdateStateMachineRequest.html
   'AWS::StepFunctions::StateMachine': ['DefinitionString'],
-  'AWS::Events::Rule': ['EventPattern'],
+  'AWS::Events::Rule': ['Description', 'EventPattern'],
   'AWS::Scheduler::Schedule': ['Target'],
+  'AWS::CloudWatch::Alarm': ['AlarmDescription'],
+  'AWS::CloudWatch::CompositeAlarm': ['AlarmDescription'],
   'AWS::CloudWatch::Dashboard': ['DashboardBody'],
 };
 
