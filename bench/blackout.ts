@@ -6,7 +6,7 @@ import type { Entry } from '../sandbox/history.ts';
 import { noWorldDelays, startWorld, type World } from '../sandbox/world.ts';
 import type { Deployment } from './deployments.ts';
 
-/** A failover after the loss of the primary Region. `entries` is the history from the loss on. */
+/** A failover after an outage of the primary Region. `entries` is the history since the outage began. */
 export interface BlackoutRun {
   readonly entries: readonly Entry[];
   readonly outputs: StateOutputs;
@@ -14,29 +14,29 @@ export interface BlackoutRun {
 }
 
 export interface Circumstances {
-  /** Whether Route 53's control plane, which runs in us-east-1, is lost with that Region. */
+  /** Whether the Route 53 control plane, which runs in us-east-1, goes down with that Region. */
   readonly route53: 'up' | 'down';
-  /** From the promotion call until the promotion has taken effect. */
+  /** The time from the promotion call until the promotion takes effect. */
   readonly promotionMs: number;
 }
 
 const primary = 'us-east-1';
 export const target = 'us-west-2';
 
-/** Publishes the first record, and runs `Probe` in every Region while the datastore is healthy. */
+/** Publishes the initial endpoint and runs `Probe` in every Region while the datastore is healthy. */
 const settle = async (world: World, looks = 2): Promise<void> => {
   for (const region of [primary, target]) await world.invoke(region, 'Reconcile');
   for (let look = 0; look < looks; look++) {
     world.advance(10_000);
     for (const region of [primary, target]) await world.invoke(region, 'Probe', { looks: 1 });
   }
-  // `Reconcile` notes some things once after a first deployment. It does so here, before the measured part.
+  // `Reconcile` makes some one-time writes after a first deployment. Run it now to keep them out of the measurement.
   for (const region of [primary, target]) await world.invoke(region, 'Reconcile');
 };
 
 /**
- * Runs `Probe` at its interval until the outage has lasted long enough for `Probe` to start the workflow. In the first
- * two runs, `Probe` only notices that data has stopped.
+ * Runs `Probe` at its normal interval until the outage has lasted long enough to start the workflow. The first two
+ * invocations only detect that replication has stopped.
  */
 const looksUntilPersistent = async (world: World, { datastores }: Config): Promise<void> => {
   for (const { policy, profile } of Object.values(datastores)) {
@@ -51,14 +51,14 @@ const looksUntilPersistent = async (world: World, { datastores }: Config): Promi
 /** The ARN of the running execution. */
 const startedByProbe = ({ history }: World): string => {
   const started = history.entries.findLast(({ kind, name }) => kind === 'execution' && name === 'RUNNING');
-  if (!started) throw new Error('Probe started no run');
+  if (!started) throw new Error('Probe did not start a run');
   const { arn, execution } = started.detail ?? {};
   return `${String(arn).replace(':stateMachine:', ':execution:')}:${execution}`;
 };
 
 /**
- * Starts a world with real servers and the deployed bundles, loses its primary Region, and runs the workflow to its
- * end. It never waits in real time, but sets the world's clock forward. `use` gets the run before the world stops.
+ * Starts a sandbox with real servers and the deployed bundles, takes down its primary Region, and runs the workflow to
+ * completion. It advances the sandbox clock instead of waiting. `use` is called before the sandbox stops.
  */
 export const blackoutRun = async <T>(
   { config, assembly }: Deployment,
@@ -87,7 +87,7 @@ export const blackoutRun = async <T>(
   }
 };
 
-/** The last output of each state of an execution, by the name of the state. */
+/** The last output of each state in an execution, by state name. */
 type StateOutputs = ReadonlyMap<string, unknown>;
 
 const region = (arn: string): string => arn.split(':')[3] ?? '';
@@ -111,7 +111,7 @@ const Instants = z.looseObject({
   verification: z.looseObject({ verifiedAt: z.string() }),
 });
 
-/** The times that are known only from the outputs of the states, in milliseconds since the epoch. */
+/** Extracts the timestamps that only appear in state outputs, in milliseconds since the epoch. */
 export const instantsOf = (outputs: StateOutputs) => {
   const { assessment, promotion, verification } = Instants.parse(outputs.get('VerifyCutover'));
   return {

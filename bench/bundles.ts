@@ -10,37 +10,43 @@ import { releasedFunctions, sixthRelease } from '../test/upgrade/released.ts';
 import { deployedFunctions } from './deployments.ts';
 import { median, printTable } from './table.ts';
 
-/** These need the most clients of the SDK, and no promotion waits for their start. */
+/** These functions need the most SDK clients, and their cold start never delays a promotion. */
 const sizeLimitKb = (name: string): number =>
   ({ Reconcile: 1270, WatchCaches: 1220, OpenRestore: 1190, MeasureBackups: 1060 })[name] ?? 950;
 
-/** For the functions of a failover. Tests take no times, so they limit the files, each of which adds to a cold start. */
+/**
+ * Limits for the functions on the failover path. Tests do not measure time, so they limit the number of files instead,
+ * because each file adds to a cold start.
+ */
 const [ratioLimit, fileLimit] = [1.15, 12];
 
 const isInFailover = (name: string): boolean => failoverGroups.flat().includes(kebabCase(name));
 
-/** The limits that a function exceeds by loading these files. */
+/** Lists the limits that a function exceeds by loading these files. */
 export const aboveLimits = (name: string, files: readonly string[]): readonly string[] => [
   ...(sizeKb(files) > sizeLimitKb(name) ? [`${sizeKb(files)} KB`] : []),
   ...(isInFailover(name) && files.length > fileLimit ? [`${files.length} files`] : []),
 ];
 
-/** A function, and the module that Lambda imports for it. */
+/** A function and the module that Lambda imports for it. */
 interface Entry {
   readonly name: string;
   readonly file: string;
 }
 
-/** What each function loads and how long it takes to start, beside the last release with a bundle for each function. */
+/**
+ * Measures each function's loaded code and cold start time, compared with the last release that had one bundle per
+ * function.
+ */
 export const bundles = async (): Promise<void> => {
   const released = await releasedBundles();
   const functions = deployedFunctions(readAssembly((await freshAssembly()).directory));
   const rows = [...new Map(functions.map(({ name, code }) => [name, path.join(code, 'index.mjs')]))]
     .sort(([a], [b]) => a.localeCompare(b))
     .map(([name, file]) => rowOf({ name, file }, path.join(released, `${kebabCase(name)}.mjs`)));
-  printTable(`Cold start: the import and a warm-up call in a new process, in turn with ${sixthRelease}`, rows, [
-    `Times and ratios are medians. The ratio of a failover's functions may be at most ${ratioLimit}.`,
-    "On this machine's CPU; a small Lambda has a share of one.",
+  printTable(`Cold start: import and warm-up call in a new process, alternating with ${sixthRelease}`, rows, [
+    `Times and ratios are medians. For functions on the failover path, the ratio must not exceed ${ratioLimit}.`,
+    "Measured on this machine's CPU. A small Lambda function gets only a fraction of a core.",
   ]);
 };
 
@@ -73,7 +79,7 @@ const rowOf = (entry: Entry, released: string) => {
 const sizeKb = (files: readonly string[]): number =>
   Math.ceil(files.reduce((bytes, file) => bytes + statSync(file).size, 0) / 1000);
 
-/** The modules that Node loads for a function's first invocation. Throws if that invocation fails. */
+/** Lists the modules that Node loads for a function's first invocation. Throws if the invocation fails. */
 export const loadedBy = (entry: Entry): readonly string[] => {
   const urls: string[] = inNewProcess(
     entry,
@@ -90,7 +96,7 @@ interface Times {
   readonly cpuMs: number;
 }
 
-/** The start of Node does not count. */
+/** Excludes Node's own startup time. */
 const coldStart = (entry: Entry): Times =>
   inNewProcess(
     entry,
@@ -100,7 +106,7 @@ const coldStart = (entry: Entry): Times =>
     console.log(JSON.stringify({ wallMs: performance.now() - from, cpuMs: (user + system) / 1000 }));`,
   );
 
-/** A warm-up reads the configuration and creates the adapters, and calls nothing. */
+/** A warm-up reads the configuration and creates the adapters, but does not make any calls. */
 const firstInvocation = `await (await import(process.argv[1])).handler({ warmUp: true }, { awsRequestId: 'first' });`;
 
 const inNewProcess = ({ name, file }: Entry, script: string) => {
@@ -110,7 +116,7 @@ const inNewProcess = ({ name, file }: Entry, script: string) => {
   return JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8', env, stdio: 'pipe' }));
 };
 
-/** Bundles the release with its own bundler and its own demo, and with the dependencies that are installed now. */
+/** Bundles the release with its own bundler and demo configuration, using the currently installed dependencies. */
 const releasedBundles = async (): Promise<string> => {
   const root = fileURLToPath(new URL('..', releasedFunctions(sixthRelease)));
   const imported = (file: string) => {

@@ -9,7 +9,7 @@ import { type Built, buildWith } from './clients/toolchain.ts';
 import { fullLogin, Servers } from './production/servers.ts';
 import { printTable, type Row } from './table.ts';
 
-/** A client with a comma in its name lacks settings of docs/clients.md, and shows what they are for. */
+/** A client with a comma in its name omits some of the settings in docs/clients.md, to show why they are needed. */
 const languages = [
   { toolchain: go, plain: ['go-redis'], cluster: ['go-redis cluster', 'go-redis cluster, as if plain'] },
   {
@@ -20,13 +20,15 @@ const languages = [
   { toolchain: python, plain: [], cluster: ['redis-py cluster'] },
 ];
 
-/** A kind of cache, and the clients that are tried on it. */
+/** A kind of cache and the clients to test against it. */
 interface Setup<N extends Nodes> {
   readonly start: (servers: Servers) => Promise<N>;
   readonly programs: readonly { readonly built: Built; readonly clients: readonly string[] }[];
 }
 
-/** The settings of docs/clients.md for ordinary clients, on real servers with TLS and a login. */
+/**
+ * Tests the settings that docs/clients.md recommends for standard clients, on real servers with TLS and authentication.
+ */
 export const clientSettings = async (): Promise<void> => {
   const ready: ((typeof languages)[number] & { readonly built: Built })[] = [];
   for (const language of languages) {
@@ -38,13 +40,13 @@ export const clientSettings = async (): Promise<void> => {
     ready.map(({ built, [kind]: clients }) => ({ built, clients })).filter(({ clients }) => clients.length > 0);
   const [plain, cluster] = [programsFor('plain'), programsFor('cluster')];
   if (plain.length > 0)
-    printTable('Clients of one name', await rowsOf({ start: startPlain, programs: plain }, plainTrials));
+    printTable('Clients that use a single DNS name', await rowsOf({ start: startPlain, programs: plain }, plainTrials));
   if (cluster.length === 0) return;
   const versions = ready.flatMap(({ built }) => Object.entries(built.versions)).map((entry) => entry.join(' '));
   printTable('Clients in cluster mode', await rowsOf({ start: startCluster, programs: cluster }, clusterTrials), [
-    'Each client sends ten INCR a second. "Executed" is how often the server ran one of them, at most.',
-    `The other times run from the failover, or from the start of the migration, until the client writes again.\n"Not back": not within ${patience} s.`,
-    'A frozen or silent server is a stopped process: its machine still accepts connections.',
+    'Each client sends ten INCR commands per second. "Executed" is the most times that the server ran any one command.',
+    `The other times are measured from the failover, or the start of the migration, until the client resumes writing.\n"Not back" means that it did not resume within ${patience} s.`,
+    'A frozen or silent server is a stopped process whose host still accepts connections.',
     `Versions: ${versions.join(', ')}.`,
   ]);
 };
@@ -57,7 +59,7 @@ const rowsOf = async <N extends Nodes>(setup: Setup<N>, trials: readonly Trial<N
     .map((client) => Object.assign({ client }, ...columns.map((cells) => cells(client))));
 };
 
-/** Each trial has servers and processes of its own. */
+/** Each trial gets its own servers and processes. */
 const play = async <N extends Nodes>({ start, programs }: Setup<N>, trial: Trial<N>): Promise<Cells> => {
   const cleanup = new Cleanup();
   try {
@@ -80,8 +82,7 @@ const play = async <N extends Nodes>({ start, programs }: Setup<N>, trial: Trial
     );
     cleanup.add(() => writers.stop());
     const [unable] = trial === wrongName ? [] : await writers.steady(0, 60);
-    if (unable)
-      throw new SandboxError(`${unable} cannot write: ${writers.of(unable).at(-1)?.error ?? 'it prints nothing'}`);
+    if (unable) throw new SandboxError(`${unable} cannot write: ${writers.of(unable).at(-1)?.error ?? 'no output'}`);
     return await trial({ ...nodes, writers, names });
   } finally {
     await cleanup.run();

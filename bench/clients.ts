@@ -8,7 +8,10 @@ import { buildClients, type Client } from './clients/libraries.ts';
 import { outageMs, playStory, untoldMs } from './clients/story.ts';
 import { printTable, type Row } from './table.ts';
 
-/** The programs of docs/clients/multi-db on real servers, each beside its library's defaults. Takes real time. */
+/**
+ * Runs the programs in docs/clients/multi-db on real servers, and compares each with its library's defaults. Runs in
+ * real time.
+ */
 export const clients = async (rows?: readonly string[]): Promise<void> => {
   const cleanup = new Cleanup();
   const stopListening = onSignals(() => cleanup.run());
@@ -16,7 +19,9 @@ export const clients = async (rows?: readonly string[]): Promise<void> => {
     const { clients: built, missing } = await buildClients(rows);
     for (const sentence of missing) console.log(`\n${sentence}`);
     if (built.length === 0) return;
-    console.error('bench clients: playing an outage, a failover and a switchover in real time, for some minutes');
+    console.error(
+      'bench clients: simulating an outage, a failover and a switchover in real time; this takes several minutes',
+    );
     const datastore = await startDatastore(cleanup);
     const stalls = monitorEventLoopDelay();
     stalls.enable();
@@ -33,9 +38,10 @@ export const clients = async (rows?: readonly string[]): Promise<void> => {
   }
 };
 
-/** Every byte passes through this process. While it stalls, a healthy member misses the clients' deadlines. */
+/** All traffic passes through this process. If it stalls, clients time out even on a healthy member. */
 const printStall = (seconds: number): void => {
-  const advice = seconds < 0.5 ? '' : ' That distorts these figures: run the bench on a quiet machine, or with --rows.';
+  const advice =
+    seconds < 0.5 ? '' : ' This distorts the results: run the benchmark on an idle machine, or with --rows.';
   console.log(`\nThe sandbox stalled for at most ${seconds.toFixed(1)} s.${advice}`);
 };
 
@@ -52,8 +58,8 @@ const printLosses = (evidence: Evidence, built: readonly Client[]): void => {
       'executed twice': twice,
     };
   };
-  printTable('Writes that were acknowledged and lost', built.map(rowOf), [
-    `In this order: an outage of ${outageMs / 1000} s, a failover, an old primary that returns untold for ${untoldMs / 1000} s, a switchover, a deleted key,\nand a key with nonsense. One process runs through all of them, and a new one starts in each. Each sends up to ten INCR\na second, with TLS and a login. The defaults have timeouts of 1 s. The servers are real, and AWS is simulated.`,
+  printTable('Acknowledged writes that were lost', built.map(rowOf), [
+    `Sequence: an outage of ${outageMs / 1000} s, a failover, an old primary that recovers and is not demoted for ${untoldMs / 1000} s, a switchover, a deleted key,\nand an invalid key. One process runs throughout, and a new process starts in each phase. Each sends up to ten INCR\ncommands per second, with TLS and authentication. The defaults have timeouts of 1 s. The servers are real, and AWS is simulated.`,
   ]);
 };
 
@@ -74,10 +80,10 @@ const printWaits = ({ running, acts }: Evidence, built: readonly Client[]): void
       failover: both(acts.failover),
       switchover: both(acts.switchover),
       'deleted key': damaged(acts.deleted),
-      nonsense: damaged(acts.nonsense),
+      'invalid key': damaged(acts.nonsense),
     };
   };
-  printTable('Seconds until it writes again: running process / new process', built.map(rowOf), [
-    'Counted from the end of the outage, or from the moment at which a member shows the new or repaired key. While the key\nis damaged, a running process goes on: its failed writes are counted. There a new process may still be starting.',
+  printTable('Seconds until writes resume: running process / new process', built.map(rowOf), [
+    'Measured from the end of the outage, or from when a member first has the new or repaired key. While the key\nis damaged, a running process keeps writing, so its failed writes are counted. A new process may still be starting at that point.',
   ]);
 };

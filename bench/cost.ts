@@ -23,7 +23,7 @@ interface Bill {
 
 const limitsUsd = { economy: 7, fast: 10.5 };
 
-/** The cost may grow no faster than the number of datastores. */
+/** The cost must not grow faster than the number of datastores. */
 const idleMonths = (['economy', 'fast'] as const).flatMap((profile) =>
   [1, 10, 39].map((datastores): [string, Bill] => [
     datastores === 1 ? profile : `${profile}-${datastores}`,
@@ -36,7 +36,7 @@ const idleMonths = (['economy', 'fast'] as const).flatMap((profile) =>
   ]),
 );
 
-/** What an account pays for the events of one idle datastore, if it has GuardDuty or a second trail. */
+/** The cost of one idle datastore's events in an account that has GuardDuty or a second trail. */
 const audits = (['economy', 'fast'] as const).flatMap((profile): [string, Bill][] => [
   [
     `${profile}-guardduty`,
@@ -57,7 +57,7 @@ const audits = (['economy', 'fast'] as const).flatMap((profile): [string, Bill][
 const bills: Readonly<Record<string, Bill>> = {
   ...Object.fromEntries([...idleMonths, ...audits]),
   cache: {
-    what: 'an idle month of one cache that is backed up daily, beside the storage',
+    what: 'an idle month of one cache that is backed up daily, excluding storage',
     usage: idleCache,
     limitUsd: 1.3,
   },
@@ -65,12 +65,18 @@ const bills: Readonly<Record<string, Bill>> = {
   'only-caches-5': { what: 'an idle month of 5 such caches, without a datastore', usage: () => idleOnlyCaches(5) },
   service: { what: 'an idle month of one ECS service in each of two Regions', usage: idleService, limitUsd: 0.5 },
   'game-days': { what: 'a month of the alarms for game days', usage: gameDayAlarms },
-  takeover: { what: 'a month of dns.takeover for the first datastore of a refuge', usage: async () => firstTakeover },
-  'takeover-more': { what: 'a month of dns.takeover for each further datastore', usage: async () => furtherTakeover },
-  failover: { what: 'one failover, from the loss of the Region until its run has ended', usage: failover },
+  takeover: {
+    what: 'a month of dns.takeover for the first datastore in a takeover Region',
+    usage: async () => firstTakeover,
+  },
+  'takeover-more': {
+    what: 'a month of dns.takeover for each additional datastore',
+    usage: async () => furtherTakeover,
+  },
+  failover: { what: 'one failover, from the start of the outage until the run completes', usage: failover },
 };
 
-/** Prints what AWS would charge, item by item, and then all totals. */
+/** Prints the itemised AWS charges for each row, followed by the totals. */
 export const cost = async (wanted?: readonly string[]): Promise<void> => {
   const totals = [];
   for (const [row, { what, usage, datastores, limitUsd }] of chosen(bills, wanted)) {
@@ -92,11 +98,11 @@ const notes = (): readonly string[] => {
   const perGb = 2 * backupsKept * prices.storedGb.usd + 30 * prices.copiedGb.usd;
   const all = Object.values(prices);
   return [
-    `Each GB of a backup adds US$ ${dollars(perGb)}: ${backupsKept} are kept in two Regions, and 30 copied.`,
+    `Each GB of a backup adds US$ ${dollars(perGb)}: ${backupsKept} are kept in two Regions, and 30 are copied each month.`,
     takeoverNote,
     'In the idle months, every cache has TLS and a password in Secrets Manager. The secrets themselves are not included.',
-    `Calls, invocations and log lines are counted in the simulation. Assumed: a call waits up to ${assumed.latencyMs} ms, and 60 ms more for another Region. Each call and each invocation takes ${assumed.workMs} ms of a core. TouchCache waits ${assumed.touchMs} ms for its caches. Lambda polls a queue with ${assumed.pollers} connections.`,
-    `List prices of us-east-1, no free tier. ${all.filter(({ verified }) => !verified).length} of ${all.length} prices could not be read on AWS's own page: see bench/prices.ts.`,
+    `Calls, invocations and log lines are counted in the simulation. Assumptions: a call takes up to ${assumed.latencyMs} ms, plus 60 ms across Regions. Each call and each invocation uses ${assumed.workMs} ms of CPU time. TouchCache waits ${assumed.touchMs} ms for its caches. Lambda polls a queue with ${assumed.pollers} connections.`,
+    `List prices in us-east-1, without the free tier. ${all.filter(({ verified }) => !verified).length} of ${all.length} prices could not be verified on AWS's pricing pages: see bench/prices.ts.`,
   ];
 };
 

@@ -6,13 +6,13 @@ import { addFailoverStacks } from '../infra/failover-stacks.ts';
 import type { Assembly } from '../sandbox/cloudformation.ts';
 import { freshAssembly } from '../sandbox/world.ts';
 
-/** A configuration, and the folder with its templates. */
+/** A configuration and the folder that contains its templates. */
 export interface Deployment {
   readonly config: Config;
   readonly assembly: string;
 }
 
-/** failover.config.ts without its backed-up cache and its game days. */
+/** failover.config.ts without its backed-up cache and game days. */
 export const demoDatastore = async (): Promise<Deployment> => {
   const datastores = Object.fromEntries(
     Object.entries(demo.datastores).map(([name, datastore]) => [name, { ...datastore, gameDays: undefined }]),

@@ -11,9 +11,9 @@ const minuteMs = 60_000;
 
 interface Case extends Required<Pick<Scenario, 'shape' | 'profile'>>, Pick<Scenario, 'policy'> {
   readonly what: string;
-  /** What is wrong from five minutes before the loss. */
+  /** Injects a fault that begins five minutes before the outage. */
   readonly before?: (stage: Stage) => void;
-  /** In seconds: the median and the worst. */
+  /** The limits for the median and the worst case, in seconds. */
   readonly limits?: readonly [number, number];
 }
 
@@ -21,30 +21,30 @@ const fast = { shape: 'two', profile: 'fast' } as const;
 
 const cases: Readonly<Record<string, Case>> = {
   init: {
-    what: 'as gdf init writes it: fast, approve, no path',
+    what: 'gdf init defaults: fast, approve, no peering',
     shape: 'default',
     profile: 'fast',
     policy: Policy.parse({}),
     limits: [142, 150],
   },
-  economy: { what: 'economy, approve, no path', shape: 'default', profile: 'economy', limits: [170, 215] },
-  'economy-auto': { what: 'economy, auto, a path', shape: 'two', profile: 'economy' },
-  'fast-auto': { what: 'fast, auto, a path', ...fast, limits: [33, 40] },
+  economy: { what: 'economy, approve, no peering', shape: 'default', profile: 'economy', limits: [170, 215] },
+  'economy-auto': { what: 'economy, auto, peering', shape: 'two', profile: 'economy' },
+  'fast-auto': { what: 'fast, auto, peering', ...fast, limits: [33, 40] },
   'queue-late': {
-    what: 'fast-auto; 30% of messages twice, all up to 5 s late',
+    what: 'fast-auto; 30% of messages duplicated, all delayed by up to 5 s',
     ...fast,
     before: ({ functions }) => Object.assign(functions.queue, { duplicate: 0.3, lateMs: 5_000 }),
   },
   'queue-dead': {
-    what: 'fast-auto; no message arrives',
+    what: 'fast-auto; no messages arrive',
     ...fast,
     before: ({ functions, preferred }) => functions.queue.stalled.add(preferred),
   },
 };
 
 /**
- * Measures the time from the loss of the primary Region until people are asked or the promotion is called, and the
- * time until clients are led to the new primary. Each over 20 seeds of the simulation.
+ * Measures the time from a primary Region outage until the approval request or promotion call, and the time until
+ * clients are pointed to the new primary. Each row covers 20 simulation seeds.
  */
 export const detection = async (wanted?: readonly string[]): Promise<void> => {
   const rows = [];
@@ -70,13 +70,13 @@ export const detection = async (wanted?: readonly string[]): Promise<void> => {
     });
   }
   if (rows.length > 0)
-    printTable('From the loss of the primary Region to the question, or to the promotion call', rows, [
-      `${runs} simulated losses each, at any second. "asked" counts those that led to the question.`,
+    printTable('Time from a primary Region outage to the approval request or promotion call', rows, [
+      `${runs} simulated outages per row, at random times. "asked" counts those that led to an approval request.`,
     ]);
   if (published.length > 0)
-    printTable('Until clients are led to the new primary', published, [
-      `${runs} simulated promotions each, with the sandbox's usual delays. The time until writes varies by ${spreadMs / 1000} s each way.`,
-      'On AWS, the gap between the first write and the new roles in the API is not known. It may be zero.',
+    printTable('Time until clients are pointed to the new primary', published, [
+      `${runs} simulated promotions per row, with the sandbox's default delays. The time until writes succeed varies by ±${spreadMs / 1000} s.`,
+      'On AWS, the delay between the first write and the API reporting the new roles is unknown. It may be zero.',
     ]);
 };
 
@@ -98,7 +98,7 @@ const outcomeOf = async ({ what, before, limits: _, ...setting }: Case, seed: nu
     const lostAt = stage.now();
     stage.network.blackout(stage.primary);
     const end = await stage.next(
-      'the question or the call',
+      'the approval request or promotion call',
       (entry) => isQuestion(entry) || entry.name === 'elasticache:promotion-accepted',
       { within: 30 * minuteMs },
     );

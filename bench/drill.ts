@@ -6,7 +6,9 @@ const limitSeconds = 120;
 const limitMb = 1024;
 const sampleMs = 200;
 
-/** Total time and memory of `script/drill` with all its processes, started as a user would. */
+/**
+ * Measures the total time and memory of `script/drill` and all its processes, started the way a user would start it.
+ */
 export const drill = async (): Promise<void> => {
   const from = performance.now();
   const child = spawn('script/drill', { stdio: ['ignore', 'ignore', 'inherit'] });
@@ -19,12 +21,12 @@ export const drill = async (): Promise<void> => {
   const seconds = (performance.now() - from) / 1000;
 
   printTable(
-    'script/drill, all its processes together',
+    'script/drill, across all its processes',
     [
       { what: 'exit status', value: status ?? 'killed', '': status === 0 ? 'ok' : 'FAILED' },
       { what: 'seconds', value: Math.round(seconds), '': seconds <= limitSeconds ? 'ok' : 'ABOVE THE LIMIT' },
       { what: 'peak resident MB', value: Math.round(peakMb), '': peakMb <= limitMb ? 'ok' : 'ABOVE THE LIMIT' },
     ],
-    [`Limits: ${limitSeconds} s, ${limitMb} MB. Pages that processes share count once for each of them.`],
+    [`Limits: ${limitSeconds} s, ${limitMb} MB. Shared memory pages are counted once per process.`],
   );
 };

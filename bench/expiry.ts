@@ -5,7 +5,7 @@ import { aServer } from '../test/functions/redis/a-server.ts';
 import { countOn, type Server, storeKeys } from '../test/functions/redis/expiring-keys.ts';
 import { largest, printTable, type Row } from './table.ts';
 
-/** The time to live of a key, by its number. */
+/** Returns a key's TTL, given its index. */
 type Mix = (index: number) => number;
 
 const keys = 100_000;
@@ -23,7 +23,10 @@ const mixes: Readonly<Record<string, Mix>> = {
   '99 % 5 min, 1 % 30 days': oneIn(100, 30 * dayMs),
 };
 
-/** How far `avg_ttl` of a real server is from the true average, and by how many keys that makes the bound too low. */
+/**
+ * Measures how far a real server's `avg_ttl` is from the true average, and by how many keys that makes the bound too
+ * low.
+ */
 export const expiry = async (): Promise<void> => {
   const steady = Object.entries(mixes).map(([name, mix]) =>
     onServer(async (server) => {
@@ -38,12 +41,12 @@ export const expiry = async (): Promise<void> => {
       await sleep(30_000);
       const long = await storeKeys(server, { count: keys / 2, ttlOf: () => 6 * hourMs, first: keys / 2 });
       await sleep(seconds * 1000);
-      const name = `5 min, ${seconds} s after as many were added with 6 h`;
+      const name = `5 min, ${seconds} s after adding as many with 6 h`;
       return rowOf(name, await measure(server, { expiries: [...short, ...long], counts: 1 }));
     }),
   );
-  printTable('The average time to live, as a server estimates it', await Promise.all([...steady, ...afterLoad]), [
-    `${keys} keys. A steady mix is counted ${counts} times. The excess is the worst of all counts and all ages.`,
+  printTable("The server's estimate of the average TTL", await Promise.all([...steady, ...afterLoad]), [
+    `${keys} keys. A steady mix is sampled ${counts} times. The excess is the worst case over all samples and ages.`,
   ]);
 };
 
@@ -53,9 +56,9 @@ const onServer = async (work: (server: Server) => Promise<Row>): Promise<Row> =>
 };
 
 interface Count {
-  /** The server's average, divided by the true one. */
+  /** The server's average divided by the true average. */
   readonly ratio: number;
-  /** The share of all keys that is left beyond the bound, at the worst age. */
+  /** The fraction of all keys that remain in excess of the bound, at the worst-case age. */
   readonly excess: number;
 }
 
@@ -69,7 +72,7 @@ const measure = async (
     const contents = await countOn(server);
     const now = Date.now();
     const averageMs = latestFirst.reduce((sum, at) => sum + at - now, 0) / keys;
-    // The worst age is one at which a key is about to expire.
+    // The worst case is an age at which a key is about to expire.
     const excess = latestFirst.reduce(
       (worst, at, index) => Math.max(worst, index + 1 - (boundAt(contents, at - now)?.atMost ?? keys)),
       0,
@@ -84,7 +87,7 @@ const rowOf = (name: string, found: readonly Count[]): Row => {
   const ratios = found.map(({ ratio }) => ratio);
   const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
   return {
-    'times to live': name,
+    TTLs: name,
     'lowest avg_ttl': percent(Math.min(...ratios)),
     'highest avg_ttl': percent(largest(ratios)),
     'keys beyond the bound': percent(largest(found.map(({ excess }) => excess))),

@@ -4,34 +4,37 @@ import { largest, median, printTable, type Row } from './table.ts';
 
 const runs = 50;
 
-/** Each story ends at the moment from which the old primary's Region could know of its successor. */
+/** Each scenario ends at the earliest moment when the old primary's Region could detect that it has been replaced. */
 const stories: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
-  'the link is cut, and DNS has the new epoch': async (stage) => {
+  'the Regions are partitioned, and DNS has the new epoch': async (stage) => {
     stage.network.cut(stage.primary, stage.preferred);
     await failOver(stage);
   },
-  'the lost Region returns': (stage) => loseAndReturn(stage),
-  'the lost Region returns, and reaches only DNS': async (stage) => {
+  'the lost Region recovers': (stage) => loseAndReturn(stage),
+  'the lost Region recovers but can only reach DNS': async (stage) => {
     await loseAndReturn(stage);
     stage.network.cut(stage.primary, stage.preferred);
   },
 };
 
-/** For how long a client of the key that reaches only a replaced primary goes on writing there. */
+/**
+ * Measures how long a client that follows the key keeps writing to a replaced primary, if that is the only member it
+ * can reach.
+ */
 export const fencing = async (): Promise<void> => {
   const rows: Row[] = [];
   for (const [story, play] of Object.entries(stories)) {
     const times: number[] = [];
     for (let seed = 1; seed <= runs; seed++) times.push(await measure({ story, play }, seed));
-    rows.push({ story, 'median s': median(times), 'worst s': largest(times) });
+    rows.push({ scenario: story, 'median s': median(times), 'worst s': largest(times) });
   }
-  printTable(`Seconds of lost writes beside a replaced primary, in ${runs} simulated runs each`, rows);
+  printTable(`Seconds of writes lost to a replaced primary, over ${runs} simulated runs per row`, rows);
 };
 
 const failOver = async (stage: Stage): Promise<void> => {
   const { see, preferred } = stage;
   await untilPublishedWithApproval(stage);
-  await stage.until('the record has followed', () => see.record() === see.host(preferred), { within: 5 * minute });
+  await stage.until('the DNS record is updated', () => see.record() === see.host(preferred), { within: 5 * minute });
 };
 
 const loseAndReturn = async (stage: Stage): Promise<void> => {

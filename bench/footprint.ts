@@ -15,7 +15,7 @@ const oneDatastore: Config = {
   backups: undefined,
 };
 
-/** What a security team reviews in the folder of `gdf export`. */
+/** Counts what a security team has to review in the output of `gdf export`. */
 export const footprint = async (): Promise<void> => {
   const rows: Row[] = [];
   for (const [configuration, config] of Object.entries({ 'one datastore': oneDatastore, 'seven caches': sevenCaches }))
@@ -25,8 +25,8 @@ export const footprint = async (): Promise<void> => {
   const [before, after] = [await exported(sevenCaches), await exported({ ...sevenCaches, logRetention: 30 })];
   const [was, is] = [before, after].map(({ zips }) => Object.assign({}, ...zips.map((zip) => unzipSync(zip))));
   const changed = Object.keys(is).filter((file) => !was[file] || Buffer.compare(was[file], is[file]) !== 0);
-  printTable('Footprint: all stacks of an export, in two member Regions and that of the witness', rows, [
-    `A changed setting changes ${changed.length} of ${Object.keys(is).length} files in the zip: ${changed.join(', ')}.`,
+  printTable('Footprint: all stacks in an export, for two member Regions and the witness Region', rows, [
+    `Changing a setting changes ${changed.length} of ${Object.keys(is).length} files in the zip: ${changed.join(', ')}.`,
   ]);
 };
 
@@ -53,10 +53,10 @@ const countsOf = ({ templates, zips }: Exported): Row => {
     'IAM statements': resources.filter(({ Type }) => Type.startsWith('AWS::IAM::')).flatMap(statementsIn).length,
     'log groups': countOf('AWS::Logs::LogGroup'),
     zips: zips.length,
-    'their MB': Number((zips.reduce((sum, { length }) => sum + length, 0) / 1e6).toFixed(1)),
+    'zip MB': Number((zips.reduce((sum, { length }) => sum + length, 0) / 1e6).toFixed(1)),
   };
 };
 
-/** The statements of a role or a policy, without those of a trust policy. */
+/** Lists the statements of a role or policy, excluding the trust policy. */
 const statementsIn = ({ Properties }: Template['Resources'][string]): readonly unknown[] =>
   [Properties, Properties.Policies ?? []].flat().flatMap((each) => Object(each).PolicyDocument?.Statement ?? []);

@@ -7,7 +7,7 @@ const [count, clusters, latencyMs] = [1000, 10, 40];
 const host = 'master.sessions.abc123.use1.cache.amazonaws.com';
 const password = 'an-invented-password';
 
-/** How long `gdf init` searches a large account, in real time. Every tenth service uses the cache. */
+/** Measures how long `gdf init` takes to search a large account, in real time. Every tenth service uses the cache. */
 export const init = async (): Promise<void> => {
   const services = Array.from({ length: count }, (_, at) =>
     service(
@@ -36,13 +36,13 @@ export const init = async (): Promise<void> => {
     'use the cache': count / 10,
     listed: config?.datastores.sessions.ecsServices?.[home]?.length ?? 0,
     seconds: Math.round((performance.now() - began) / 1000),
-    'reads of task definitions': definitionReads,
-    'lines of progress': err.match(/^ {2}us-east-1: /gm)?.length ?? 0,
+    'task definition reads': definitionReads,
+    'progress lines': err.match(/^ {2}us-east-1: /gm)?.length ?? 0,
     'passwords shown': `${out}${err}${written}`.split(password).length - 1,
   };
   printTable(
-    `gdf init among ${count} ECS services in ${clusters} clusters, each with its own task definition`,
+    `gdf init with ${count} ECS services in ${clusters} clusters, each with its own task definition`,
     [row],
-    [`A mock on loopback answers after ${latencyMs} ms, and throttles as ECS documents it.`],
+    [`A mock on loopback responds after ${latencyMs} ms and throttles at the documented ECS limits.`],
   );
 };

@@ -8,9 +8,9 @@ type Measure = (
 ) => Promise<void>;
 
 /**
- * Each measurement prints its tables. `npm run bench` runs all, `npm run bench -- bundles cost` runs two. `detection`,
- * `cost`, `clients` and `proxy` measure only some of their rows with `--rows fast,cache`. The seeded runs of
- * `proxy` also take `--seed` and `--minutes`.
+ * Each measurement prints its own tables. `npm run bench` runs all of them, and `npm run bench -- bundles cost` runs
+ * two. For `detection`, `cost`, `clients` and `proxy`, `--rows fast,cache` selects a subset of the rows. The seeded
+ * `proxy` runs also accept `--seed` and `--minutes`.
  */
 const measurements: Readonly<Record<string, () => Promise<Measure>>> = {
   bundles: async () => (await import('./bundles.ts')).bundles,
@@ -51,20 +51,21 @@ const { rows, seed, minutes, ...others } = values;
 const hasRows = wanted.length === 1 && wanted.every((name) => ['detection', 'cost', 'clients', 'proxy'].includes(name));
 if (Object.keys(others).length > 0) refuse('bench: the only options are --rows, --seed and --minutes');
 if (rows !== undefined && (typeof rows !== 'string' || !hasRows))
-  refuse(
-    'bench: the option --rows goes after detection, cost, clients or proxy: npm run bench -- cost --rows fast,cache',
-  );
+  refuse('bench: --rows only applies to detection, cost, clients or proxy: npm run bench -- cost --rows fast,cache');
 if ((seed ?? minutes) !== undefined && !/(^|,)soak/.test(String(rows)))
-  refuse('bench: --seed and --minutes are for a seeded run: npm run bench -- proxy --rows soak --seed 2 --minutes 15');
+  refuse(
+    'bench: --seed and --minutes only apply to a seeded run: npm run bench -- proxy --rows soak --seed 2 --minutes 15',
+  );
 const numberOf = (flag: string, value: string | boolean | undefined): number | undefined => {
   if (value === undefined) return undefined;
-  return /^[1-9]\d{0,8}$/.test(String(value)) ? Number(value) : refuse(`bench: ${flag} takes a whole number from 1`);
+  return /^[1-9]\d{0,8}$/.test(String(value))
+    ? Number(value)
+    : refuse(`bench: ${flag} expects a positive whole number`);
 };
 const seeded = { seed: numberOf('--seed', seed), minutes: numberOf('--minutes', minutes) };
 const known = Object.keys(measurements);
 const unknown = wanted.filter((name) => !known.includes(name));
-if (unknown.length > 0)
-  refuse(`bench: there is no measurement called ${unknown.join(', ')}; there are ${known.join(', ')}`);
+if (unknown.length > 0) refuse(`bench: unknown measurement ${unknown.join(', ')}; expected one of ${known.join(', ')}`);
 
 for (const [name, load] of Object.entries(measurements)) {
   if (wanted.length > 0 && !wanted.includes(name)) continue;

@@ -6,7 +6,10 @@ import { largest, median, printTable } from './table.ts';
 const runs = 10;
 const limitMs = 2000;
 
-/** Measures the orchestrator's own share of a failover: not AWS's promotion, nor the deadlines for reading evidence. */
+/**
+ * Measures the orchestrator's own overhead in a failover, excluding AWS's promotion time and the timeouts for reading
+ * evidence.
+ */
 export const orchestrator = async (): Promise<void> => {
   const deployment = await demoDatastore();
   for (const route53 of ['up', 'down'] as const) {
@@ -17,12 +20,12 @@ export const orchestrator = async (): Promise<void> => {
       `Orchestrator: ${target} takes over, Route 53's control plane is ${route53} (${runs} runs, real bundles over the wire)`,
       rowsOf(measured.map(({ share }) => share)),
       [
-        `Limits: ${limitMs} ms where one is named. The promotion shows ${spread(0)} to ${spread(runs - 1)} ms after its call, so that it meets the poll (every ${pollSeconds(deployment)} s) at any moment.`,
+        `The limit is ${limitMs} ms for the rows that have one. The promotion becomes visible ${spread(0)} to ${spread(runs - 1)} ms after the call, to cover the whole polling interval (${pollSeconds(deployment)} s).`,
       ],
     );
     const states = [...medianTimes(measured.map(({ states }) => states))];
     printTable(
-      'The same runs, state by state: the last time each ran',
+      "The same runs by state, using each state's last execution",
       states.map(([state, ms]) => ({ state, 'median ms': Math.round(ms) })),
     );
   }
@@ -35,7 +38,7 @@ interface Measured {
 
 const measure = (run: BlackoutRun): Measured => ({ share: shareOf(run), states: stateTimes(run.entries) });
 
-/** Varies the time of the promotion from run to run, so that it falls on different moments between two polls. */
+/** Varies the promotion time between runs, so that it completes at different points in the polling interval. */
 const spread = (run: number): Circumstances['promotionMs'] => 1500 + run * 100;
 
 const pollSeconds = ({ config }: { config: { datastores: Record<string, { policy: { poll: number } }> } }): string =>
@@ -43,12 +46,12 @@ const pollSeconds = ({ config }: { config: { datastores: Record<string, { policy
 
 /** The measured spans of one run, in milliseconds. */
 const spans = {
-  assessed: { title: 'start of the execution -> first decision, readings included', limited: false },
-  called: { title: 'end of the last reading of evidence -> promotion called', limited: true },
-  decidedToCalled: { title: 'first decision -> promotion called, second reading included', limited: false },
+  assessed: { title: 'start of the execution -> first decision, including reads', limited: false },
+  called: { title: 'end of the last evidence read -> promotion called', limited: true },
+  decidedToCalled: { title: 'first decision -> promotion called, including the second read', limited: false },
   published: { title: 'promotion visible -> parameter published', limited: false },
   verified: { title: 'promotion visible -> published and verified', limited: true },
-  closed: { title: 'promotion visible -> incident closed, people told', limited: false },
+  closed: { title: 'promotion visible -> incident closed, page sent', limited: false },
 } as const;
 type Share = Readonly<Record<keyof typeof spans, number>>;
 
@@ -69,7 +72,10 @@ const shareOf = ({ entries, outputs }: BlackoutRun): Share => {
   };
 };
 
-/** When an event first happened in the Region that takes over. Of executions, there is only one in that Region. */
+/**
+ * Returns the time at which an event first occurred in the Region that is taking over. That Region has only one
+ * execution.
+ */
 const at = (entries: readonly Entry[], kind: Entry['kind'], name: string): number => {
   const found = entries.find(
     (entry) => entry.kind === kind && (kind === 'execution' || entry.name === name) && entry.region === target,
@@ -89,7 +95,7 @@ const rowsOf = (shares: readonly Share[]) =>
     };
   });
 
-/** How long each state took, in milliseconds, by name. If a state ran more than once, its last time counts. */
+/** Returns each state's duration in milliseconds, by name. If a state ran more than once, the last run is used. */
 const stateTimes = (entries: readonly Entry[]): ReadonlyMap<string, number> => {
   const entered = new Map<string, number>();
   const times = new Map<string, number>();
@@ -101,9 +107,7 @@ const stateTimes = (entries: readonly Entry[]): ReadonlyMap<string, number> => {
   return times;
 };
 
-/**
- * The median of each state over several runs, in the order of the workflow, without states that take less than 5 ms.
- */
+/** Returns each state's median duration across runs, in workflow order, omitting states that take less than 5 ms. */
 const medianTimes = (runs: readonly ReadonlyMap<string, number>[]): ReadonlyMap<string, number> => {
   const names = new Set(runs.flatMap((times) => [...times.keys()]));
   const medians = [...names].map((name) => [name, median(runs.flatMap((times) => times.get(name) ?? []))] as const);

@@ -2,15 +2,15 @@
 export interface Price {
   readonly usd: number;
   readonly per: string;
-  /** Where the price was read, and when. */
+  /** The source of the price and the date it was read. */
   readonly source: string;
-  /** Whether the price was read on AWS's own page. If not, it is quoted from another page or from memory. */
+  /** Whether the price was read from AWS's own page. If not, it comes from another page or from memory. */
   readonly verified: boolean;
 }
 
 /**
- * AWS's list prices in us-east-1, without any free tier. The other Regions of the demo cost about the same. Most AWS
- * pages load their prices by script, so they could not be read directly. Their prices have `verified: false`.
+ * AWS list prices in us-east-1, without any free tier. The demo's other Regions cost about the same. Most AWS pricing
+ * pages load their prices with JavaScript and could not be read directly, so those prices have `verified: false`.
  */
 export const prices = {
   lambdaRequest: {
@@ -59,13 +59,13 @@ export const prices = {
   },
   cloudwatchRequest: {
     usd: 0.01 / 1e3,
-    per: 'request: DescribeAlarms, though no page was found that says whether it is charged',
+    per: 'request: DescribeAlarms, although we found no page that confirms that it is charged',
     source: 'https://aws.amazon.com/cloudwatch/pricing/, from memory',
     verified: false,
   },
   metricRead: {
     usd: 0.01 / 1e3,
-    per: 'metric asked of GetMetricData, which has no free tier',
+    per: 'metric requested with GetMetricData, which has no free tier',
     source: 'https://aws.amazon.com/cloudwatch/pricing/, from memory',
     verified: false,
   },
@@ -91,7 +91,7 @@ export const prices = {
   },
   queueRequest: {
     usd: 0.4 / 1e6,
-    per: 'request to a standard queue of SQS',
+    per: 'request to an SQS standard queue',
     source: 'https://aws.amazon.com/sqs/pricing/, from memory',
     verified: false,
   },
@@ -118,7 +118,7 @@ export const prices = {
   },
   secretRead: {
     usd: 0.05 / 1e4,
-    per: 'call of Secrets Manager',
+    per: 'Secrets Manager call',
     source: 'https://aws.amazon.com/secrets-manager/pricing/, from memory',
     verified: false,
   },
@@ -149,13 +149,13 @@ export const prices = {
   },
   healthCheck: {
     usd: 1.5,
-    per: 'health check by HTTPS and month, of an endpoint in AWS',
+    per: 'HTTPS health check and month, for an AWS endpoint',
     source: 'https://aws.amazon.com/route53/pricing/',
     verified: false,
   },
   outsideHealthCheck: {
     usd: 2.75,
-    per: 'health check by HTTPS and month, of any other endpoint',
+    per: 'HTTPS health check and month, for any other endpoint',
     source: 'https://aws.amazon.com/route53/pricing/',
     verified: false,
   },
@@ -181,22 +181,22 @@ export const prices = {
 
 export type Item = keyof typeof prices;
 
-/** How much of each item was used. An absent item was not used. */
+/** The quantity used of each item. Unused items are omitted. */
 export type Usage = Readonly<Partial<Record<Item, number>>>;
 
-/** US dollars for one item of a usage. */
+/** Returns the cost of one item in US dollars. */
 export const costOf = (usage: Usage, item: Item): number => (usage[item] ?? 0) * prices[item].usd;
 
-/** US dollars for a whole usage. */
+/** Returns the total cost in US dollars. */
 export const totalOf = (usage: Usage): number => itemsOf(usage).reduce((sum, item) => sum + costOf(usage, item), 0);
 
-/** The items of a usage, the most expensive first. */
+/** Lists the used items, most expensive first. */
 export const itemsOf = (usage: Usage): readonly Item[] =>
   Object.keys(prices)
     .filter((item): item is Item => item in usage)
     .sort((a, b) => costOf(usage, b) - costOf(usage, a));
 
-/** A usage multiplied by a factor. */
+/** Multiplies every quantity by a factor. */
 export const times = (usage: Usage, factor: number): Usage =>
   Object.fromEntries(Object.entries(usage).map(([item, amount]) => [item, amount * factor]));
 

@@ -22,18 +22,18 @@ interface Stage {
   readonly world: World;
   readonly scene: Scene;
   readonly cluster: Cluster;
-  /** One for each shard. */
+  /** One client per shard. */
   readonly clients: readonly SessionClient[];
 }
 
 /**
- * A switchover, one back, and a lost Region, in the shape that production has: cluster mode, TLS, a secret, and the access
- * string of docs/deploy.md. The process ends with status 1 if one of them does not end as promised.
+ * Runs a switchover, a switchover back and a Region outage on a production-like setup: cluster mode, TLS, a secret, and
+ * the access string from docs/deploy.md. The process exits with status 1 if any of them has an unexpected result.
  */
 export const production = async (): Promise<void> => {
   const secured = await playedConfig({ tls: true });
   const scene = sceneOf(secured);
-  // These clients publish no errors, so the witness and the test write confirm the outage.
+  // These clients do not publish error metrics, so the witness and the test write confirm the outage.
   const datastores = Object.entries(secured.datastores).filter(([name]) => name === scene.datastore);
   const config = {
     ...secured,
@@ -82,11 +82,11 @@ const playAll = async (stage: Stage): Promise<void> => {
   ).map(({ id, what }) => `${id}: ${what}`);
   const server = (await nodes[0]?.control.info('server'))?.match(/(redis|valkey)_version:\S+/g)?.at(-1);
   printTable(
-    `Cluster mode with ${shards} shards, TLS and the access string of docs/deploy.md, on real servers (${server})`,
+    `Cluster mode with ${shards} shards, TLS and the access string from docs/deploy.md, on real servers (${server})`,
     rows,
     [
-      `Simulated: AWS, and the promotion, which takes ${promotionMs / 1000} s. The nodes of both Regions form one cluster.`,
-      `Refused by the access string: ${refused.join(', ') || 'nothing'}. Broken rules of docs/safety.md: ${broken.join('; ') || 'none'}.`,
+      `AWS is simulated, and a promotion takes ${promotionMs / 1000} s. The nodes of both Regions form one cluster.`,
+      `Denied by the access string: ${refused.join(', ') || 'nothing'}. Violations of docs/safety.md: ${broken.join('; ') || 'none'}.`,
     ],
   );
   const isLossless = rows.slice(0, 2).every(({ outcome, lost }) => outcome === 'lossless' && lost === 0);
@@ -99,7 +99,7 @@ const lose = ({ world, scene, cluster }: Stage): void => {
   for (const { signal } of cluster.nodesIn(scene.home)) signal('SIGSTOP');
 };
 
-/** Begins a move once the Region `to` is ready for it, and compares what was acknowledged with what is there after it. */
+/** Starts a move once the Region `to` is ready, and compares the acknowledged writes with the data afterwards. */
 const move = async (stage: Stage, { what, to, begin }: { what: string; to: string; begin: () => unknown }) => {
   const { world, cluster, clients } = stage;
   const before = clients.map(({ acknowledged }) => acknowledged.length);
@@ -112,7 +112,9 @@ const move = async (stage: Stage, { what, to, begin }: { what: string; to: strin
   await waitUntil(`the end of: ${what}`, () => ended() !== undefined);
   if (ended()?.outcome === 'held') throw new Error(`${what} was held: ${ended()?.reason}`);
   const nodes = cluster.nodesIn(to);
-  await waitUntil('clients to write again', () => clients.every(({ last }, shard) => last?.host === nodes[shard]?.ip));
+  await waitUntil('clients to resume writing', () =>
+    clients.every(({ last }, shard) => last?.host === nodes[shard]?.ip),
+  );
   const writes = clients.map(({ acknowledged }, shard) => acknowledged.slice(before[shard]));
   const kept = await Promise.all(writes.map((all, shard) => nodes[shard]?.control.exists(all.map(({ key }) => key))));
   const waitMs = largest(writes.flatMap((all) => all.map(({ at }, index) => at - (all[index - 1]?.at ?? at))));
@@ -125,7 +127,7 @@ const move = async (stage: Stage, { what, to, begin }: { what: string; to: strin
   };
 };
 
-/** Waits until all Regions publish the same primary, and `Probe` in the Region `to` has seen its heartbeats arrive. */
+/** Waits until all Regions publish the same primary and `Probe` in the Region `to` has received its heartbeats. */
 const untilReady = async ({ world, scene, cluster }: Stage, to: string): Promise<void> => {
   await untilInStep(cluster.nodesIn(to));
   await waitUntil('the primary to be published', () =>
@@ -148,7 +150,10 @@ const outcomesIn = ({ history }: World, { region, since }: { region: string; sin
     .filter(({ detail }) => detail?.stateMachine === names.stateMachine && detail.output !== undefined)
     .flatMap(({ detail }) => Outcome.safeParse(JSON.parse(String(detail?.output))).data ?? []);
 
-/** What the servers refused for lack of permission. docs/deploy.md says why ElastiCache's own key may be among it. */
+/**
+ * Lists what the servers denied for lack of permission. ElastiCache's own key is ignored; docs/deploy.md explains why
+ * it can be denied.
+ */
 const refusedBy = async (nodes: ReturnType<Cluster['nodesIn']>): Promise<readonly string[]> => {
   const logs = await Promise.all(nodes.map(({ control }) => control.acl('LOG', 100)));
   const entries = logs.flat().map((entry) => [entry].flat());
@@ -158,7 +163,7 @@ const refusedBy = async (nodes: ReturnType<Cluster['nodesIn']>): Promise<readonl
   return [...new Set(refused)].filter((object) => object !== 'ElastiCacheMasterReplicationTimestamp');
 };
 
-/** An application that writes to one shard, in the Region that is published. */
+/** An application that writes to one shard in the published Region. */
 const writer = ({ world, scene, cluster }: Omit<Stage, 'clients'>, shard: number): SessionClient => {
   const nodeNow = () => cluster.nodesIn(newest({ world, scene })?.primaryRegion ?? '')[shard];
   return new SessionClient({

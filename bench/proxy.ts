@@ -8,17 +8,20 @@ import { soak } from './proxy/faults/soak.ts';
 import { frameworkNames, frameworks } from './proxy/frameworks.ts';
 
 const usual: readonly string[] = ['throughput', 'memory', ...figureNames, ...frameworkNames];
-/** The seeded runs, and whether each sets `PROXY_STALE_READS`. They run only if they are named. */
+/** The seeded runs, and whether each sets `PROXY_STALE_READS`. They only run when selected by name. */
 const soaks = { soak: false, 'soak-stale-reads': true };
 const names: readonly string[] = [...usual, ...Object.keys(soaks)];
 
-/** What the proxy of `gdf proxy` costs, how it bears faults, and how unchanged frameworks follow it. Takes real time. */
+/**
+ * Measures the overhead of the `gdf proxy` proxy, how it handles faults, and how unmodified frameworks behave behind
+ * it. Runs in real time.
+ */
 export const proxy = async (
   rows: readonly string[] = usual,
   { seed = 1, minutes = 3 }: { readonly seed?: number | undefined; readonly minutes?: number | undefined } = {},
 ): Promise<void> => {
   const unknown = rows.find((row) => !names.includes(row));
-  if (unknown !== undefined) throw new SandboxError(`there is no row called ${unknown}; there are ${names.join(', ')}`);
+  if (unknown !== undefined) throw new SandboxError(`unknown row ${unknown}; expected one of ${names.join(', ')}`);
   if (!findHaproxy())
     return console.log('\nThe proxy benchmarks are skipped because HAProxy is missing: run script/bootstrap --proxy');
   if (rows.includes('throughput')) await onPair(throughput);

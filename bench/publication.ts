@@ -8,19 +8,23 @@ const minuteMs = 60_000;
 export interface Publication {
   readonly what: string;
   readonly isPlanned?: boolean;
-  /** From the call until the API shows the roles, if that is not the sandbox's usual time. */
+  /** The time from the call until the API reports the new roles, if it differs from the sandbox default. */
   readonly rolesMs?: number;
-  /** In seconds: the median and the worst. */
+  /** The limits for the median and the worst case, in seconds. */
   readonly limits: readonly [number, number];
 }
 
 export const publications: Readonly<Record<string, Publication>> = {
-  publish: { what: 'first possible write to the parameter', limits: [2, 4] },
-  'publish-late-roles': { what: 'the same; the roles show after 25 minutes', rolesMs: 25 * minuteMs, limits: [2, 4] },
-  switchover: { what: 'the longest wait of a client in a switchover', isPlanned: true, limits: [45, 50] },
+  publish: { what: 'from the first possible write until the parameter is updated', limits: [2, 4] },
+  'publish-late-roles': {
+    what: 'the same, with the roles reported after 25 minutes',
+    rolesMs: 25 * minuteMs,
+    limits: [2, 4],
+  },
+  switchover: { what: 'the longest client wait during a switchover', isPlanned: true, limits: [45, 50] },
 };
 
-/** Measures a row over some seeds of the simulation. Each seed gives the promotion another length. */
+/** Measures a row over several simulation seeds. Each seed gives the promotion a different duration. */
 export const publicationRow = async (row: string, each: Publication, runs: number): Promise<Row> => {
   const times: number[] = [];
   for (let seed = 1; seed <= runs; seed++) times.push(await measure(each, seed));
@@ -35,7 +39,7 @@ export const publicationRow = async (row: string, each: Publication, runs: numbe
   };
 };
 
-/** The promotion takes up to this much longer, or shorter, than usual. */
+/** The promotion time varies by up to this much in either direction. */
 export const spreadMs = 5000;
 
 const measure = async ({ what, isPlanned, rolesMs }: Publication, seed: number): Promise<number> => {

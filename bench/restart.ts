@@ -5,12 +5,15 @@ import { printFollows } from './restart/follows.ts';
 import { failOver, inSeconds, played, runs, standby } from './restart/runs.ts';
 import { largest, median, printTable, type Row } from './table.ts';
 
-/** When ECS is called after a change of host, how often for a service with several caches, and whether `follows` is true. */
+/**
+ * Measures how soon ECS is called after a host change, how often a service with several caches is restarted, and
+ * whether `follows` is accurate.
+ */
 export const restart = async (): Promise<void> => {
   const rows: Row[] = [];
   for (const [story, play] of Object.entries(stories)) rows.push(await delayRow(story, play));
-  printTable(`Seconds from a Region's publication until ECS is called, in ${runs} simulated runs each`, rows, [
-    'The simulation delivers the event of Parameter Store at once. AWS promises no time for that, and it comes on top.',
+  printTable(`Seconds from publishing the endpoint until ECS is called, over ${runs} simulated runs per row`, rows, [
+    'The simulation delivers the Parameter Store event immediately. AWS does not guarantee a delivery time, and any delay is additional.',
   ]);
   printTable(`Restarts of a service with three datastores`, await gatheringRows());
   await printFollows();
@@ -36,12 +39,12 @@ const delayRow = async (story: string, move: Scenario['play']): Promise<Row> => 
     const called = effects.find(({ name }) => name === 'ecs:UpdateService');
     delays.push(Number(called?.at) - Number(published?.at));
   }
-  return { story, 'median s': inSeconds(median(delays)), 'worst s': inSeconds(largest(delays)) };
+  return { scenario: story, 'median s': inSeconds(median(delays)), 'worst s': inSeconds(largest(delays)) };
 };
 
 /**
- * Two datastores move, and the service waits for the third in vain. That one moves later. A run counts only if the two
- * were published within 30 s.
+ * Two datastores move, and the service's wait for the third times out. The third moves later. A run only counts if the
+ * first two were published within 30 s of each other.
  */
 const gatheringRows = async (): Promise<readonly Row[]> => {
   const seen: { gapMs: number; first: number; later: number }[] = [];
@@ -65,8 +68,8 @@ const gatheringRows = async (): Promise<readonly Row[]> => {
   }
   const row = (what: string, counts: readonly number[]): Row => ({
     what,
-    least: Math.min(...counts),
-    most: largest(counts),
+    min: Math.min(...counts),
+    max: largest(counts),
   });
   const gap = inSeconds(largest(seen.map(({ gapMs }) => gapMs)));
   return [

@@ -12,7 +12,10 @@ const losses: Readonly<Record<string, (stage: Stage) => void>> = {
   'lost Region': (stage) => stage.network.blackout(home),
 };
 
-/** Measures the time from a restored cluster's `available` until the parameter names it, over seeds of the simulation. */
+/**
+ * Measures the time from a restored cluster becoming `available` until the parameter points to it, over several
+ * simulation seeds.
+ */
 export const restore = async (): Promise<void> => {
   const rows = [];
   for (const [row, lose] of Object.entries(losses)) {
@@ -25,8 +28,8 @@ export const restore = async (): Promise<void> => {
       limit: `${limitSeconds}: ${largest(times) <= limitSeconds ? 'ok' : 'ABOVE THE LIMIT'}`,
     });
   }
-  printTable("From a restored cluster's available until it is published, without warmUp", rows, [
-    `${runs} simulated restores each. ElastiCache takes between 5 and 55 minutes.`,
+  printTable('Time from a restored cluster becoming available until it is published, without warmUp', rows, [
+    `${runs} simulated restores per row. ElastiCache takes between 5 and 55 minutes.`,
   ]);
 };
 

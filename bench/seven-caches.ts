@@ -7,19 +7,22 @@ import { printTable, type Row } from './table.ts';
 const columns = 100;
 const commands = ['gdf approve --all', 'gdf restore --all'];
 
-/** Measures what the on-call engineer gets and types when a Region with five backed-up caches and two datastores is lost. */
+/**
+ * Measures the pages that the on-call engineer receives and the commands they run when a Region with five backed-up
+ * caches and two datastores goes down.
+ */
 export const sevenCaches = async (): Promise<void> => {
   const grouped = await measure('grouped', 20 * minuteMs);
   const long = await measure('grouped', 6 * hourMs);
   const apart = await measure(true, 20 * minuteMs);
   const rows = Object.keys(grouped).map((what) => ({
     what,
-    'as gdf init writes': grouped[what] ?? '',
+    'gdf init defaults': grouped[what] ?? '',
     'back after 6 h': long[what] ?? '',
     'fewerWakes: true': apart[what] ?? '',
   }));
-  printTable('A Region is lost with seven caches', rows, [
-    `One simulated run each, with a pager and a terminal of ${columns} columns. By default, the Region returns 20 minutes after the restores.`,
+  printTable('An outage of a Region with seven caches', rows, [
+    `One simulated run each, with a pager and a terminal of ${columns} columns. By default, the Region recovers 20 minutes after the restores.`,
   ]);
 };
 
@@ -40,14 +43,14 @@ const night = async (stage: Stage, { gdf, backAfterMs }: { gdf: Gdf['run']; back
   const { network, primary, advance } = stage;
   const statusLines = async (): Promise<number> => (await gdf('gdf status')).text.split('\n').length;
   await backUpAll(stage, gdf);
-  // `backup-age` needs two hours to leave its initial state, which matters only after a long loss.
+  // `backup-age` takes two hours to leave its initial state, which only matters for a long outage.
   await advance(backAfterMs > hourMs ? 2.2 * hourMs : 10 * minuteMs);
-  const row: Record<string, string | number> = { 'lines of gdf status, calm': await statusLines() };
+  const row: Record<string, string | number> = { 'lines of gdf status, healthy': await statusLines() };
   const lostAt = stage.now();
   const atLoss = await wakesIn(stage, async () => {
     network.blackout(primary);
     await advance(5 * minuteMs);
-    Object.assign(row, { 'the same in the outage': await statusLines() }, await recover(stage, gdf));
+    Object.assign(row, { 'lines of gdf status, during the outage': await statusLines() }, await recover(stage, gdf));
     await advance(backAfterMs);
   });
   const atReturn = await wakesIn(stage, () => {
@@ -56,24 +59,24 @@ const night = async (stage: Stage, { gdf, backAfterMs }: { gdf: Gdf['run']; back
   });
   const first = atLoss.find(({ key }) => key.includes('/ALARM'));
   return {
-    'incidents until the return': atLoss.length,
-    'incidents at the return': atReturn.length,
-    'first wake for a backed-up cache, s': seconds(Number(first?.at) - lostAt),
+    'incidents before recovery': atLoss.length,
+    'incidents on recovery': atReturn.length,
+    'first incident for a backed-up cache, s': seconds(Number(first?.at) - lostAt),
     ...row,
   };
 };
 
-/** Throws unless the commands end with every cache published in the other Region, and accepting writes. */
+/** Throws unless the commands leave every cache published in the other Region and accepting writes. */
 const recover = async (stage: Stage, gdf: Gdf['run']): Promise<Row> => {
   const { config, preferred, history } = stage;
   const from = stage.now();
   for (const line of commands) {
     const { status, text } = await gdf(line);
-    if (status !== 0) throw new Error(`${line} ended with ${status}:\n${text}`);
+    if (status !== 0) throw new Error(`${line} exited with ${status}:\n${text}`);
   }
   for (const { datastore, see } of Object.keys({ ...config.datastores, ...config.backups }).map(stage.of))
     if (see.published(preferred)?.primaryRegion !== preferred || !see.serves(preferred))
-      throw new Error(`${datastore} accepts no writes in ${preferred}`);
+      throw new Error(`${datastore} is not accepting writes in ${preferred}`);
   const lastCall = (name: string, input: RegExp): number =>
     Number(history.entries.findLast((it) => it.at >= from && it.name === name && input.test(JSON.stringify(it)))?.at);
   const runs = Object.keys(config.backups ?? {}).map((name) => ({

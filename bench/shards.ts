@@ -16,7 +16,7 @@ const sizes = [3, 30, 90, 500];
 const rounds = 5;
 const host = 'cache.example';
 
-/** What a reading and a fence cost `TouchCache` and `FenceCache`, by the number of shards. */
+/** Measures the cost of a `TouchCache` read and a `FenceCache` fence, by number of shards. */
 export const shards = async (): Promise<void> => {
   const servers = new Servers([host]);
   const folder = mkdtempSync(path.join(tmpdir(), 'failover-bench-'));
@@ -33,9 +33,9 @@ export const shards = async (): Promise<void> => {
         rows.push(rowOf(order, JSON.parse(stdout)));
       }
     }
-    printTable('One reading of both caches, and one fence, by the number of shards', rows, [
-      `CPU time and peak memory are measured: the median of ${rounds} readings, against one real server that stands for all shards.`,
-      `"In Lambda" is an estimate: the CPU time, divided by the share of a core that functionMemory buys (${wholeCore} MB are one). Network and DNS come on top.`,
+    printTable('One read of both caches and one fence, by number of shards', rows, [
+      `CPU time and peak memory are measured: the median of ${rounds} reads against one real server that stands in for all shards.`,
+      `"In Lambda" is an estimate: the CPU time divided by the fraction of a core that functionMemory provides (${wholeCore} MB is one core). Network and DNS time is not included.`,
     ]);
   } finally {
     rmSync(folder, { recursive: true });
@@ -43,7 +43,7 @@ export const shards = async (): Promise<void> => {
   }
 };
 
-/** Bundled as the functions are, because Node needs memory to read TypeScript. */
+/** Bundled like the functions, because Node uses extra memory to load TypeScript. */
 const bundleReader = async (folder: string): Promise<string> => {
   const outfile = path.join(folder, 'reader.mjs');
   const entryPoints = [path.join(import.meta.dirname, 'shards/reader.ts')];
@@ -59,7 +59,7 @@ const rowOf = ({ target: { tls }, shards, share }: Order, { looks, fence, peakMb
     TLS: tls ? 'yes' : 'no',
     shards,
     functionMemory: Math.round(share * wholeCore),
-    'reading CPU ms': Math.round(cpuMs),
+    'read CPU ms': Math.round(cpuMs),
     'in Lambda ms': inLambda(cpuMs),
     'first in Lambda ms': inLambda(looks[0]?.cpuMs ?? 0),
     'fence in Lambda ms': inLambda(fence.cpuMs),

@@ -2,17 +2,17 @@ import { type Moved, moveOnce } from './switchover/move.ts';
 import { promotionMs, settled, startStage } from './switchover/stage.ts';
 import { largest, median, printTable } from './table.ts';
 
-/** The number of switchovers of each kind: undisturbed ones, and ones whose run is stopped at a random moment. */
+/** The number of switchovers of each kind: uninterrupted, and stopped at a random moment. */
 const rounds = 50;
 
-/** Moves the primary back and forth on real servers, while two clients write continuously. */
+/** Moves the primary back and forth on real servers while two clients write continuously. */
 export const switchovers = async (): Promise<void> => {
   const stage = await startStage();
   const whole: Moved[] = [];
   const stopped: Moved[] = [];
   try {
     await settled(stage);
-    // The undisturbed switchovers come first, because a run has to wait for a minute after a stopped one.
+    // The uninterrupted switchovers come first, because a run has to wait a minute after a stopped run.
     for (const [moves, isStopped] of [
       [whole, false],
       [stopped, true],
@@ -31,11 +31,11 @@ export const switchovers = async (): Promise<void> => {
 
 const report = (whole: readonly Moved[], stopped: readonly Moved[]): void => {
   printTable(
-    'Switchovers on real servers, two clients that write without pause',
-    [rowOf('whole', whole), rowOf('stopped at a random moment', stopped)],
+    'Switchovers on real servers, with two clients writing continuously',
+    [rowOf('uninterrupted', whole), rowOf('stopped at a random moment', stopped)],
     [
-      `A promotion takes ${inSeconds(promotionMs)} s here. It is not part of what clients wait beyond it.`,
-      `After a run was stopped, the old primary held writes back for at most ${inSeconds(largest(stopped.map(({ fencedMs = 0 }) => fencedMs)))} s.`,
+      `A promotion takes ${inSeconds(promotionMs)} s here. The last two columns show how much longer than that clients waited.`,
+      `After a run was stopped, the old primary blocked writes for at most ${inSeconds(largest(stopped.map(({ fencedMs = 0 }) => fencedMs)))} s.`,
     ],
   );
 };

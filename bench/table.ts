@@ -1,7 +1,7 @@
-/** The cells of a row, by the titles of their columns. All rows of a table have the same columns. */
+/** A row's cells, by column title. All rows in a table have the same columns. */
 export type Row = Readonly<Record<string, string | number>>;
 
-/** The lines of a table: titles, a rule, and the rows. Numbers are aligned to the right. */
+/** Formats a table as lines: the titles, a rule, and the rows. Numbers are right-aligned. */
 export const tableLines = (rows: readonly Row[]): readonly string[] => {
   const titles = Object.keys(rows[0] ?? {});
   const widths = titles.map((title) => Math.max(title.length, ...rows.map((row) => String(row[title] ?? '').length)));
@@ -25,7 +25,7 @@ export const tableLines = (rows: readonly Row[]): readonly string[] => {
   ];
 };
 
-/** Prints a table with its title and its notes. */
+/** Prints a table with its title and notes. */
 export const printTable = (title: string, rows: readonly Row[], notes: readonly string[] = []): void => {
   console.log(`\n${title}\n`);
   for (const line of tableLines(rows)) console.log(line);

@@ -7,31 +7,34 @@ import { sum, type Usage } from './prices.ts';
 /** A month has 730 hours. */
 export const minutesPerMonth = 43_800;
 
-/** What only AWS itself could tell. */
+/** Assumed values, which can only be measured on AWS. */
 export const assumed = {
-  /** The longest that a call within a Region waits for its answer. */
+  /** The maximum latency of a call within a Region. */
   latencyMs: 20,
-  /** How long `TouchCache` takes to connect to its caches and to get their answers. In the simulation, that takes no time. */
+  /**
+   * The time that `TouchCache` takes to connect to its caches and get their responses. In the simulation, this is
+   * instantaneous.
+   */
   touchMs: 20,
-  /** The time of one core for an invocation, and for each of its calls. In the simulation, work takes no time. */
+  /** The CPU time for an invocation, and for each of its calls. In the simulation, computation is instantaneous. */
   workMs: 3,
   /**
-   * Lambda polls a queue with two to five connections. Each is charged a request when its 20 s end without a message.
+   * Lambda polls a queue with two to five connections. Each is billed one request whenever its 20 s poll returns empty.
    * https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-scaling.html
    */
   pollers: 5,
 };
 
 /**
- * A function has a whole core at 1,769 MB, and a share of it with less memory. So work costs the same at every size.
- * https://docs.aws.amazon.com/lambda/latest/dg/configuration-memory.html
+ * A function gets a full core at 1,769 MB and proportionally less below that, so computation costs the same at every
+ * memory size. https://docs.aws.amazon.com/lambda/latest/dg/configuration-memory.html
  */
 const work: Usage = { lambdaGbSecond: (assumed.workMs / 1000) * (1769 / 1024) };
 
-/** CloudWatch Logs charges for this many more bytes in each line. */
+/** CloudWatch Logs bills this many extra bytes per line. */
 const lineOverhead = 26;
 
-/** The usage that AWS would charge for these entries of the history. */
+/** Returns the billable usage for these history entries. */
 export const usedIn = (entries: readonly Entry[], world: Functions): Usage =>
   entries.reduce((all: Usage, entry) => sum(all, usedBy(entry, world)), {});
 
@@ -95,14 +98,20 @@ const usedByCall = (name: string, input: Input): Usage => {
   }
 };
 
-/** The services whose regular calls are management events in CloudTrail. The others that are called often log data events. */
+/**
+ * The services whose routine calls are management events in CloudTrail. The other frequently called services log data
+ * events.
+ */
 const managed = /^(ecs|elasticache|ssm|secretsmanager):/;
 
-/** How many management events CloudTrail would record for these entries, without a few calls an hour to other services. */
+/**
+ * Counts the management events that CloudTrail would record for these entries, ignoring a few calls per hour to other
+ * services.
+ */
 export const managementEvents = (entries: readonly Entry[]): number =>
   entries.filter(({ kind, name }) => kind === 'call' && managed.test(name)).length;
 
-/** The alarms in the templates, and the polling of queues. Their cost is the same every month. */
+/** Returns the usage that is the same every month: the alarms in the templates, and queue polling. */
 export const standing = ({ stacks }: Assembly): Usage =>
   sum(
     ...stacks
@@ -115,7 +124,7 @@ export const standing = ({ stacks }: Assembly): Usage =>
       }),
   );
 
-/** The custom metrics that were published in log lines. AWS charges for them in each Region. */
+/** Counts the custom metrics that were published in log lines. AWS bills them separately in each Region. */
 export const publishedMetrics = (entries: readonly Entry[]): Usage => {
   const found = new Set<string>();
   for (const entry of entries.filter(({ kind }) => kind === 'log'))

@@ -6,46 +6,53 @@ import { printTable } from './table.ts';
 const seeds = [1, 2, 3];
 
 interface Night extends Omit<Scenario, 'name'> {
-  /** The row also says when the first incident opened. */
+  /** The row also shows when the first incident opened. */
   readonly isTimed?: true;
 }
 
 const nights: readonly Night[] = [
-  { about: "a node's failover of 35 s, and a resync of 60 s", play: night.maintenance },
-  { about: 'a lost Region, the approval, its return and the failback', play: night.failoverAndBack('up') },
-  { about: 'the same with three datastores, two of which ask', play: night.failoverAndBack('up'), shape: 'several' },
-  { about: 'the same with one, while Route 53 cannot change the record', play: night.failoverAndBack('shares-fate') },
-  { about: 'a request that is declined, and the return of the Region', play: night.declined },
+  { about: 'a 35 s node failover and a 60 s resync', play: night.maintenance },
+  { about: 'a Region outage, the approval, the recovery and the failback', play: night.failoverAndBack('up') },
+  {
+    about: 'the same with three datastores, two of which request approval',
+    play: night.failoverAndBack('up'),
+    shape: 'several',
+  },
+  {
+    about: 'the same with one datastore, while Route 53 cannot update the DNS record',
+    play: night.failoverAndBack('shares-fate'),
+  },
+  { about: 'a declined approval request and the recovery of the Region', play: night.declined },
   { about: 'a late secret', play: night.lateSecret, shape: 'secret' },
   { about: 'a full cache', play: night.fullCache },
-  { about: 'a dead shard of the primary', play: night.deadShard('primary'), shape: 'shards' },
-  { about: 'a dead shard of the standby', play: night.deadShard('preferred'), shape: 'shards' },
-  { about: 'Probe is dead, and nothing else', play: night.deadProbe, isTimed: true },
+  { about: 'a dead shard in the primary', play: night.deadShard('primary'), shape: 'shards' },
+  { about: 'a dead shard in the standby', play: night.deadShard('preferred'), shape: 'shards' },
+  { about: 'only Probe is dead', play: night.deadProbe, isTimed: true },
   { about: "the standby's Region is lost for 14 minutes", play: night.lostStandby, isTimed: true },
   {
-    about: 'no writes for half of ten minutes, in gaps of 30 s; with gameDays',
+    about: 'no writes for half of ten minutes, in 30 s gaps; with gameDays',
     play: night.flapping('cache', 30),
     gameDays: true,
   },
-  { about: 'replication stays behind lossLimit for 15 minutes', play: night.lag },
+  { about: 'replication lag exceeds lossLimit for 15 minutes', play: night.lag },
 ];
 
-/** Counts the incidents that a pager opens in some ordinary nights. */
+/** Counts the incidents that a pager opens in some typical on-call scenarios. */
 export const wakes = async (): Promise<void> => {
   const rows = [];
   for (const each of nights)
     rows.push({
       what: each.about,
-      'as gdf init writes': await wakesOf(each),
+      'gdf init defaults': await wakesOf(each),
       'without fewerWakes': await wakesOf({ ...each, fewerWakes: undefined }),
       'with neither setting': await wakesOf({ ...each, fewerWakes: undefined, wakeOnCompositeAlarms: undefined }),
     });
-  printTable('Wakes', rows, [
-    `${seeds.length} simulated runs each, with a pager. gdf init writes fewerWakes: 'grouped' and wakeOnCompositeAlarms: false.`,
+  printTable('Pager incidents', rows, [
+    `${seeds.length} simulated runs per row, with a pager. gdf init writes fewerWakes: 'grouped' and wakeOnCompositeAlarms: false.`,
   ]);
 };
 
-/** Each count that some seed had. */
+/** Returns the distinct incident counts across the seeds. */
 const wakesOf = async ({ isTimed, ...played }: Night): Promise<string> => {
   const runs: { readonly incidents: readonly Incident[]; readonly from: number }[] = [];
   const play = async (stage: Stage): Promise<void> => {

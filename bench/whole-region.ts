@@ -10,20 +10,23 @@ import { problemsOf } from '../test/stage/verdict.ts';
 import { printTable, type Row } from './table.ts';
 
 const count = 39;
-const note = `${count} datastores with the profile economy, simulated under the quotas of test/scenarios/quotas.ts.`;
+const note = `${count} datastores with the economy profile, simulated under the quotas in test/scenarios/quotas.ts.`;
 
-/** Measures how the runs of 39 datastores publish them when their Region is lost. People answer with `approve --all`. */
+/**
+ * Measures how the runs for 39 datastores publish their endpoints when their Region goes down. The operator responds
+ * with `approve --all`.
+ */
 export const lostRegion = (automation: Policy['automation']) => async (): Promise<void> => {
   const { row } = await played({ automation }, async (stage) => {
     const { preferred, see } = stage;
     stage.network.blackout(stage.primary);
     if (automation === 'approve') {
       const asking = () => see.pages(preferred).filter(({ detail }) => String(detail?.subject).startsWith('APPROVE?'));
-      await stage.until('all ask', () => asking().length >= count, { within: 10 * minute, every: 5000 });
+      await stage.until('all approval requests', () => asking().length >= count, { within: 10 * minute, every: 5000 });
       await answerAll(stage.session, { by: 'ada' }, recordedDialogue());
     }
     const published = () => publicationsIn(stage, preferred);
-    // What is missing by then shows in the table.
+    // Anything still unpublished by then shows up in the table.
     await stage.until('all', () => published().length >= count, { within: 10 * minute, every: 5000 }).catch(() => {});
     await stage.advance(15_000);
     const times = published().map(({ at }) => at);
@@ -34,27 +37,29 @@ export const lostRegion = (automation: Policy['automation']) => async (): Promis
       'HELP pages': helpPagesOf(stage),
     };
   });
-  printTable('A Region is lost with all its datastores', [row], [note]);
+  printTable('An outage of a Region with all its datastores', [row], [note]);
 };
 
-/** Measures a planned evacuation of 39 datastores, from the command to its last table. */
+/** Measures a planned evacuation of 39 datastores, from starting the command until it prints its last table. */
 export const evacuation = async (): Promise<void> => {
   const { row, writes } = await played({}, async (stage) => {
     const startedAt = stage.now();
     const dialogue = recordedDialogue();
     const status = await evacuate(stage.session, { from: stage.primary, names: [] }, dialogue);
-    if (status !== 0) throw new Error(`gdf evacuate ended with ${status}:\n${dialogue.text()}`);
+    if (status !== 0) throw new Error(`gdf evacuate exited with ${status}:\n${dialogue.text()}`);
     const tookMs = stage.now() - startedAt;
     const roundsMs = (1 + Math.ceil((count - 1) / atOnce)) * stage.elasticache.delays.promotionVisible;
     return { 'took s': seconds(tookMs), 'promotions s': seconds(roundsMs), ratio: (tookMs / roundsMs).toFixed(2) };
   });
   const rows = [{ ...row, 'writes acknowledged': writes.acknowledged, 'writes lost': writes.lost }];
-  printTable('A planned evacuation', rows, [`${note} promotions: nine rounds of ElastiCache's own time.`]);
+  printTable('A planned evacuation', rows, [
+    `${note} "promotions" is the time that ElastiCache itself takes for nine rounds.`,
+  ]);
 };
 
 const seconds = (ms: number): number => Math.round(ms / 1000);
 
-/** Plays one run, and throws if it broke a promise. */
+/** Simulates one run, and throws if it violated a guarantee. */
 const played = async (policy: Partial<Policy>, play: (stage: Stage) => Promise<Row>) => {
   let row: Row = {};
   const scenario: Scenario = {

@@ -28,7 +28,7 @@ import redis.clients.jedis.SslOptions;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.Pool;
 
-/** The settings of docs/clients.md for Java. Each argument names a client, which gets a thread. */
+/** The Java settings from docs/clients.md. Each argument selects a client, which runs in its own thread. */
 final class Settings {
   private static final String HOST = System.getenv("CACHE_HOST");
   private static final int PORT = Integer.parseInt(System.getenv("CACHE_PORT"));
@@ -98,7 +98,7 @@ final class Settings {
     return client::incr;
   }
 
-  /** A busy application has several open connections, on which a command can be sent again. */
+  /** A busy application has several open connections, on which a command can be retried. */
   private static void fill(Pool<Connection> pool) {
     Stream.generate(pool::getResource).limit(4).toList().forEach(Connection::close);
   }

@@ -6,7 +6,7 @@ import { AUTHORITATIVE_ANSWER, decode, encode } from 'dns-packet';
 
 export const cacheName = 'cache.example';
 
-/** Where `cacheName` leads: in a hosts file for the JVM, and in a name server for Go. */
+/** Resolves `cacheName`, through a hosts file for the JVM and a name server for Go. */
 export interface Names {
   readonly hostsFile: string;
   readonly nameServer: string;

@@ -3,10 +3,10 @@ import { SandboxError } from '../../sandbox/world/options.ts';
 import type { Server, Servers } from '../production/servers.ts';
 import { cacheName } from './names.ts';
 
-/** The nodes of a cache. Clients write to `primary` first. */
+/** The nodes of a cache. Clients initially write to `primary`. */
 export interface Nodes {
   readonly primary: Server;
-  /** Can take the place of `primary`. */
+  /** Can replace `primary`. */
   readonly standby: Server;
 }
 
@@ -17,13 +17,13 @@ export interface ClusterNodes extends Nodes {
 
 export const firstPort = 5310;
 
-/** Two servers at one port, so that a name can move from one to the other. */
+/** Starts two servers on the same port, so that a DNS name can move between them. */
 export const startPlain = async (servers: Servers): Promise<Nodes> => ({
   primary: await servers.start({ ip: '127.0.1.1', port: firstPort, tls: true }),
   standby: await servers.start({ ip: '127.0.2.1', port: firstPort, tls: true }),
 });
 
-/** Two shards, whose nodes announce a host name. The first shard has a replica, and every slot but one. */
+/** Starts two shards whose nodes announce a host name. The first shard has a replica and owns all slots but one. */
 export const startCluster = async (servers: Servers): Promise<ClusterNodes> => {
   const host = cacheName;
   const start = (index: number): Promise<Server> =>

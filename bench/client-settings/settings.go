@@ -1,5 +1,5 @@
-// The settings of docs/clients.md for go-redis. Each argument names a client, which increments a new key ten times a
-// second and prints each result. The program ends with its input.
+// The go-redis settings from docs/clients.md. Each argument selects a client, which increments a new key ten times a
+// second and prints each result. The program exits when its input is closed.
 //
 //go:debug x509usefallbackroots=1
 package main
@@ -30,7 +30,7 @@ func main() {
 	io.Copy(io.Discard, os.Stdin)
 }
 
-// useBenchNetwork trusts the bench's authority, and resolves names with its name server.
+// useBenchNetwork trusts the benchmark's CA and resolves names with its name server.
 func useBenchNetwork() {
 	pem, err := os.ReadFile(os.Getenv("CACHE_CA_FILE"))
 	if err != nil {
@@ -71,7 +71,7 @@ func connect(name string) redis.UniversalClient {
 
 func write(name string, client redis.UniversalClient) {
 	ctx := context.Background()
-	// A busy application has several open connections, on which a command can be sent again.
+	// A busy application has several open connections, on which a command can be retried.
 	var filling sync.WaitGroup
 	for range 4 {
 		filling.Go(func() { client.Do(ctx, "BLPOP", "{bench}nothing", "0.3") })

@@ -1,4 +1,4 @@
-"""The settings of docs/clients.md for redis-py in cluster mode. Increments a new key ten times a second, until its input ends."""
+"""The redis-py cluster settings from docs/clients.md. Increments a new key ten times a second until its input is closed."""
 
 import itertools
 import json
@@ -12,7 +12,7 @@ import redis
 from redis.backoff import NoBackoff
 from redis.retry import Retry
 
-# Trust the bench's authority. All nodes of its cluster are on one address.
+# Trust the benchmark's CA. All its cluster nodes share one address.
 os.environ["SSL_CERT_FILE"] = os.environ["CACHE_CA_FILE"]
 resolve = socket.getaddrinfo
 socket.getaddrinfo = lambda _host, *rest, **options: resolve("127.0.0.1", *rest, **options)

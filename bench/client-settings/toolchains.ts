@@ -10,7 +10,7 @@ export const go: Toolchain = {
   language: 'Go',
   needs: [['go', 'version']],
   build: async (folder) => {
-    // The module of the docs pins the version.
+    // The Go module in the docs pins the version.
     const cwd = path.join(root, 'docs/clients/multi-db/go');
     const program = path.join(folder, 'settings');
     await run(['go', 'build', '-o', program, here('settings.go')], { cwd });

@@ -5,27 +5,27 @@ import type { Names } from './names.ts';
 import { type ClusterNodes, idOf, type Nodes } from './nodes.ts';
 import { tag, type Writers } from './writers.ts';
 
-/** New servers, to which every client writes without a failure. */
+/** Newly started servers that every client is writing to successfully. */
 export type Stage<N extends Nodes> = N & { readonly writers: Writers; readonly names: Names };
 
-/** The cells that a trial adds to the row of a client. */
+/** The cells that a trial adds to a client's row. */
 export type Cells = (client: string) => Row;
 
 export type Trial<N extends Nodes> = (stage: Stage<N>) => Promise<Cells>;
 
-/** How many seconds a client gets to write again. */
+/** The number of seconds that a client has to resume writing. */
 export const patience = 12;
 
 const seconds = (milliseconds: number): string => `${(milliseconds / 1000).toFixed(1)} s`;
 
-/** Each key is incremented once, so its value says how often the server executed that command. */
+/** Each key is incremented once, so its value is the number of times that the server executed the command. */
 const executions = async ({ control }: Server): Promise<(client: string) => number> => {
   const keys = await control.keys(`${tag}*`);
   const values = await control.mget(keys);
   return (client) => largest(values.filter((_, index) => keys[index]?.startsWith(`${tag}${client}:`)).map(Number));
 };
 
-/** The server stops for 6 s, and then executes all that it was sent. */
+/** The server freezes for 6 s and then executes everything that it received. */
 const frozen: Trial<Nodes> = async ({ primary, writers }) => {
   const since = Date.now();
   primary.signal('SIGSTOP');
@@ -39,7 +39,10 @@ const frozen: Trial<Nodes> = async ({ primary, writers }) => {
   });
 };
 
-/** The server wakes to find an INCR of each client, and behind them the order to close all connections unanswered. */
+/**
+ * When the server resumes, it has one INCR queued from each client, followed by a command that closes all connections
+ * before it replies.
+ */
 const replyLost: Trial<Nodes> = async ({ primary, writers }) => {
   primary.signal('SIGSTOP');
   await wait(250);
@@ -52,7 +55,7 @@ const replyLost: Trial<Nodes> = async ({ primary, writers }) => {
   return (client) => ({ 'reply lost: executed': executed(client) });
 };
 
-/** Measures how many commands fail after the change, and when the client writes again for good. */
+/** Measures how many commands fail after the change, and how long the client takes to recover fully. */
 const recovery =
   <N extends Nodes>(title: string, change: (stage: Stage<N>) => unknown): Trial<N> =>
   async (stage) => {
@@ -68,7 +71,7 @@ const recovery =
     };
   };
 
-/** The cache takes 3 s to mend the trouble, so a client that looks only once for another node looks too early. */
+/** The cache takes 3 s to recover from the fault, so a client that only looks for another node once will miss it. */
 const after =
   <N extends Nodes>(trouble: (nodes: N) => unknown, trial: Trial<N>): Trial<N> =>
   async (stage) => {
@@ -89,7 +92,7 @@ export const plainTrials: readonly Trial<Nodes>[] = [
   after(demote, recovery('name moves, old node READONLY', moveName)),
 ];
 
-/** While the slot migrates, its old shard answers ASK. Afterwards it answers MOVED. */
+/** While the slot is migrating, its old shard replies with ASK. Afterwards it replies with MOVED. */
 const migrateSlot = async ({ primary, otherShard }: ClusterNodes): Promise<void> => {
   const slot = await primary.control.cluster('KEYSLOT', tag);
   const [from, to] = [await idOf(primary), await idOf(otherShard)];
@@ -110,13 +113,13 @@ export const clusterTrials: readonly Trial<ClusterNodes>[] = [
   after(freeze, recovery('failover, old node silent', failOver)),
 ];
 
-/** For clients that were given the server's address, which its certificate does not name. */
+/** Tests clients that connect to the server's IP address, which its certificate does not cover. */
 export const wrongName: Trial<Nodes> = async ({ writers }) => {
   const verdict = (client: string): string | undefined => {
     const writes = writers.of(client);
     if (writes.some(({ error }) => !error)) return 'ACCEPTED';
-    return writes.some(({ error = '' }) => /certificate|subject alternative/i.test(error)) ? 'refused' : undefined;
+    return writes.some(({ error = '' }) => /certificate|subject alternative/i.test(error)) ? 'rejected' : undefined;
   };
   await writers.until((client) => verdict(client) !== undefined, 60);
-  return (client) => ({ 'wrong host name': verdict(client) ?? 'not known' });
+  return (client) => ({ 'wrong host name': verdict(client) ?? 'unknown' });
 };

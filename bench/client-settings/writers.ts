@@ -3,10 +3,10 @@ import { createInterface } from 'node:readline';
 import { setTimeout as wait } from 'node:timers/promises';
 import { SandboxError } from '../../sandbox/world/options.ts';
 
-/** Every key has this hash tag, so all keys lie in one slot. */
+/** Every key has this hash tag, so all keys are in the same slot. */
 export const tag = '{bench}';
 
-/** One INCR of a new key, `<tag><client>:<number>`. The times are in milliseconds since 1970. */
+/** One INCR of a new key, `<tag><client>:<number>`. Times are in milliseconds since the epoch. */
 export interface Write {
   readonly key: string;
   readonly sentAt: number;
@@ -14,13 +14,13 @@ export interface Write {
   readonly error?: string;
 }
 
-/** A process, and the clients that it runs. */
+/** A process and the clients that it runs. */
 export interface Program {
   readonly command: readonly string[];
   readonly clients: readonly string[];
 }
 
-/** Running programs, and what their clients have written. */
+/** The running programs and the writes that their clients have made. */
 export class Writers {
   readonly clients: readonly string[];
   readonly #writes: Write[] = [];
@@ -33,18 +33,18 @@ export class Writers {
       const child = spawn(tool, [...args, ...clients], { env: { ...process.env, ...env } });
       let errors = '';
       child.stderr.on('data', (text) => (errors += text));
-      child.on('close', () => (this.#ended = `the program of ${clients[0]} ended: ${errors.trim()}`));
+      child.on('close', () => (this.#ended = `the program for ${clients[0]} exited: ${errors.trim()}`));
       createInterface(child.stdout).on('line', (line) => line.startsWith('{') && this.#writes.push(JSON.parse(line)));
       return child;
     });
   }
 
-  /** The writes of a client that ended after a time. */
+  /** Returns a client's writes that completed after the given time. */
   of(client: string, since = 0): readonly Write[] {
     return this.#writes.filter(({ key, at }) => key.startsWith(`${tag}${client}:`) && at > since);
   }
 
-  /** Waits until the writes of every client meet the condition, or the time is over. Returns the clients that do not. */
+  /** Waits until every client meets the condition or the timeout expires. Returns the clients that do not meet it. */
   async until(isMet: (client: string) => boolean, seconds: number): Promise<readonly string[]> {
     const deadline = Date.now() + seconds * 1000;
     while (Date.now() < deadline && !this.clients.every(isMet)) {
@@ -54,7 +54,7 @@ export class Writers {
     return this.clients.filter((client) => !isMet(client));
   }
 
-  /** Waits until the last ten writes of every client have succeeded. Returns the clients whose writes have not. */
+  /** Waits until every client's last ten writes have succeeded. Returns the clients that are still failing. */
   steady(since: number, seconds: number): Promise<readonly string[]> {
     return this.until((client) => {
       const last = this.of(client, since).slice(-10);

@@ -10,8 +10,8 @@ import { root } from './toolchain.ts';
 const moves = 10;
 
 /**
- * Moves the key between two members that both take writes. Returns the most writes that the former primary acknowledged
- * after one move.
+ * Moves the key between two members that both accept writes. Returns the highest number of writes that the old primary
+ * acknowledged after any one move.
  */
 const lostAtMost = async (stage: Stage): Promise<number> => {
   let [from, to] = [stage.east, stage.west];
@@ -20,7 +20,7 @@ const lostAtMost = async (stage: Stage): Promise<number> => {
   await stage.writesTo(from, writer);
   const lost: number[] = [];
   for (let counter = 2; lost.length < moves; counter += 1) {
-    // Out of step with the client's checks.
+    // Avoid moving in lockstep with the client's checks.
     await wait(500 * Math.random());
     await stage.announce(`${counter} ${to === stage.east ? 'us-east-1' : 'us-west-2'}`, [to]);
     const changedAt = Date.now();
@@ -32,7 +32,7 @@ const lostAtMost = async (stage: Stage): Promise<number> => {
   return largest(lost);
 };
 
-/** Plays each rule with each program, on servers of its own. */
+/** Tests each program against each rule, on dedicated servers. */
 export const badDays = async (programs: readonly Client[]): Promise<void> => {
   const hostsFile = writeHosts('localhost');
   const certificate = issueCertificate(['localhost'], `${root}/.sandbox/clients`);
@@ -51,10 +51,10 @@ export const badDays = async (programs: readonly Client[]): Promise<void> => {
   const rows = [];
   for (const [title, rule] of Object.entries({ ...rulesOfTheStart, ...rules }))
     rows.push(await rowOf(title, (stage) => rule(stage).then(() => 'yes')));
-  const title = `writes lost if the old primary stays within reach, most of ${moves} moves`;
+  const title = `writes lost if the old primary stays reachable, worst of ${moves} moves`;
   rows.push(await rowOf(title, (stage) => lostAtMost(stage).then(String)));
-  printTable('The programs on bad days', rows, [
-    'Here the bench sets the key, on two servers that both take writes. Each row also checks that no command ran twice.',
+  printTable('The programs under faults', rows, [
+    'In these tests, the benchmark sets the key on two servers that both accept writes. Each row also checks that no command ran twice.',
     ...failures,
   ]);
   if (failures.length > 0) process.exitCode = 1;

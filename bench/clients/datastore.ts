@@ -17,10 +17,10 @@ export const datastore = 'sessions';
 export const east = 'us-east-1';
 export const west = 'us-west-2';
 
-/** The demo's datastore, with TLS, a password and the key. */
+/** Builds a configuration with only the demo's datastore, using TLS, a password and `announcePrimary`. */
 const configOf = ({ datastores, account, regions, ...rest }: Config): Config => {
   const sessions = datastores[datastore];
-  if (!sessions) throw new SandboxError(`failover.config.ts has no datastore called ${datastore}`);
+  if (!sessions) throw new SandboxError(`failover.config.ts has no datastore named ${datastore}`);
   const arnIn = (region: string): string => `arn:aws:secretsmanager:${region}:${account}:secret:cache-Ab12Cd`;
   const access = { tls: true, auth: { secret: { [east]: arnIn(east), [west]: arnIn(west) } } };
   const secured = { ...sessions, access, announcePrimary: true, gameDays: undefined };
@@ -30,10 +30,10 @@ const configOf = ({ datastores, account, regions, ...rest }: Config): Config => 
 /** A Global Datastore in the sandbox. The deployed functions write its key. */
 export interface Datastore {
   readonly world: World;
-  /** Connections to the primary endpoints. While a Region is lost, its commands wait. */
+  /** Connections to the primary endpoints. Commands wait while their Region is down. */
   readonly eastRedis: Redis;
   readonly westRedis: Redis;
-  /** When a member first showed each value of the key, by the machine's clock. */
+  /** The wall-clock time at which each value of the key first appeared on a member. */
   readonly firstShown: ReadonlyMap<string, number>;
   readonly start: (client: Client) => Writer;
 }
@@ -61,7 +61,7 @@ export const startDatastore = async (cleanup: Cleanup): Promise<Datastore> => {
   return { world, eastRedis: watch(east), westRedis: watch(west), firstShown, start };
 };
 
-/** Writes a hosts file with localhost and these names, and returns its path. */
+/** Writes a hosts file with localhost and the given names, and returns its path. */
 export const writeHosts = (name: string, addresses: ReadonlyMap<string, string> = new Map()): string => {
   const file = path.join(root, '.sandbox/clients', `${name}.hosts`);
   const lines = [['localhost', '127.0.0.1'], ...addresses].map(([host, address]) => `${address} ${host}\n`);
@@ -90,7 +90,7 @@ const connectTo = (world: World, endpoint: string): Redis => {
   return new Redis({ ...address, ...servers?.clientOptions, maxRetriesPerRequest: null }).on('error', () => {});
 };
 
-/** Reads the key every 10 ms, until the connection is closed. */
+/** Reads the key every 10 ms until the connection is closed. */
 const watchKey = async (redis: Redis, firstShown: Map<string, number>): Promise<void> => {
   while (redis.status !== 'end') {
     const value = await redis.get(key).catch(() => null);

@@ -1,26 +1,26 @@
 import type { Increment } from '../../test/clients/multi-db/writer.ts';
 import type { Client } from './libraries.ts';
 
-/** How often a server has executed the `INCR` of each key. */
+/** The number of times that a server executed each key's `INCR`. */
 type Counters = ReadonlyMap<string, number>;
 type Processes = ReadonlyMap<Client, { readonly written: readonly Increment[] }>;
 
-/** One part of the story. All times are by the machine's clock. */
+/** One phase of the scenario. All times are wall-clock times. */
 export interface Act {
   readonly begunAt: number;
-  /** From here on a client could write again: the outage is over, or a member shows the new key. */
+  /** The time from which a client could write again, because the outage ended or a member had the new key. */
   readonly turnedAt: number;
   readonly endedAt: number;
-  /** The processes that started with the act. */
+  /** The processes that started in this phase. */
   readonly fresh: Processes;
 }
 
 export interface Evidence {
   readonly running: Processes;
   readonly acts: Readonly<Record<'outage' | 'failover' | 'untold' | 'switchover' | 'deleted' | 'nonsense', Act>>;
-  /** The two members just before the old primary learns of the failover. */
+  /** The two members' counters just before the old primary is demoted. */
   readonly apart: { readonly east: Counters; readonly west: Counters };
-  /** The primary at the end. */
+  /** The counters on the final primary. */
   readonly kept: Counters;
 }
 
@@ -28,8 +28,8 @@ const isAcknowledged = ({ error }: Increment): boolean => error === undefined;
 const steadyWrites = 10;
 
 /**
- * The end of the first write after `since` that begins ten acknowledged writes in a row. A single write does not count:
- * a Region that returns acknowledges the one that it held back.
+ * Returns the completion time of the first write after `since` that starts a series of ten acknowledged writes. A
+ * single write is not enough, because a recovering Region acknowledges the write that was pending.
  */
 export const steadyAfter = (written: readonly Increment[], since: number): number | undefined =>
   written.find(({ at }, index) => {
@@ -37,14 +37,14 @@ export const steadyAfter = (written: readonly Increment[], since: number): numbe
     return written.slice(index, index + steadyWrites).filter(isAcknowledged).length === steadyWrites;
   })?.at;
 
-/** The results of each process of a client: the running one, then the new ones. */
+/** Returns the results of each of a client's processes: first the long-running process, then the new ones. */
 const processesOf = ({ running, acts }: Evidence, client: Client): readonly (readonly Increment[])[] =>
   [running, ...Object.values(acts).map(({ fresh }) => fresh)].map((group) => group.get(client)?.written ?? []);
 
 export interface Losses {
   readonly acknowledged: number;
   readonly lost: number;
-  /** Of the lost writes, those that were sent after the key had named the new primary. */
+  /** The lost writes that were sent after the key pointed to the new primary. */
   readonly afterKey: { readonly running: number; readonly fresh: number };
   readonly twice: number;
 }
@@ -55,7 +55,7 @@ export const lossesOf = (evidence: Evidence, client: Client): Losses => {
   const all = [...running, ...fresh.flat()];
   const isLost = (write: Increment): boolean => isAcknowledged(write) && !kept.has(write.key);
   const isLostAfterKey = (write: Increment): boolean => isLost(write) && write.sentAt >= acts.failover.turnedAt;
-  // Once the primary is lost, nothing is copied. A later key that both members have was sent to both.
+  // Nothing is replicated once the primary is down, so a later key that exists on both members was sent to both.
   const isOnBoth = ({ key, sentAt }: Increment): boolean =>
     sentAt > acts.failover.begunAt && apart.east.has(key) && apart.west.has(key);
   const isAboveOne = ({ key }: Increment): boolean =>
@@ -68,7 +68,9 @@ export const lossesOf = (evidence: Evidence, client: Client): Losses => {
   };
 };
 
-/** From the turn of an act until the process writes steadily. Undefined if it did not before the act ended. */
+/**
+ * Returns the time from a phase's `turnedAt` until the process writes steadily, or undefined if the phase ended first.
+ */
 export const waitMsIn = ({ turnedAt, endedAt }: Act, written: readonly Increment[] = []): number | undefined => {
   const at = steadyAfter(written, turnedAt);
   return at === undefined || at > endedAt ? undefined : at - turnedAt;

@@ -24,7 +24,7 @@ const python: Toolchain = {
     await run(['python3', '-m', 'venv', folder]);
     await run([own, '-m', 'pip', 'install', '--requirement', path.join(programs, 'requirements.txt')]);
     const version = await run([own, '-c', 'import redis; print(redis.__version__)']);
-    // -B leaves no __pycache__ in docs/, which is packed.
+    // -B keeps __pycache__ out of docs/, which is part of the package.
     return { versions: { 'redis-py': version.trim() }, command: () => [own, '-B', 'bench/clients/writer.py'] };
   },
 };
@@ -43,17 +43,17 @@ const go: Toolchain = {
 
 const toolchains = { 'redis-py': python, lettuce: java, jedis: java, spring: java, 'go-redis': go, 'node-redis': node };
 
-/** One way to use one library: the program of the docs, or the library's multi-database client with its defaults. */
+/** One way to use a library: the program in the docs, or the library's multi-database client with default settings. */
 export interface Client {
   readonly library: string;
   readonly version: string;
   readonly kind: 'program' | 'defaults';
-  /** Starts a writer. */
+  /** The command that starts a writer. */
   readonly command: (hostsFile: string) => readonly string[];
 }
 
 const clientsOf = (library: string, { versions, command }: Built): readonly Client[] =>
-  // Spring Data Redis has no multi-database client of its own. It runs on the program for Jedis.
+  // Spring Data Redis does not have its own multi-database client. It uses the Jedis program.
   (library === 'spring' ? (['program'] as const) : (['program', 'defaults'] as const)).map((kind) => ({
     library,
     kind,
@@ -61,7 +61,7 @@ const clientsOf = (library: string, { versions, command }: Built): readonly Clie
     command: (hostsFile) => [...command(hostsFile), library, kind],
   }));
 
-/** Builds the clients of the libraries that `--rows` names. `missing` has a sentence for each language that is left out. */
+/** Builds the clients for the libraries that `--rows` selects. `missing` has a message for each skipped language. */
 export const buildClients = async (
   rows?: readonly string[],
 ): Promise<{ readonly clients: readonly Client[]; readonly missing: readonly string[] }> => {

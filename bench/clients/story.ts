@@ -11,17 +11,17 @@ import { type Act, type Evidence, steadyAfter } from './judge.ts';
 import type { Client } from './libraries.ts';
 
 export const outageMs = 12_000;
-/** With their defaults, some libraries return to the first member after two minutes. */
+/** With default settings, some libraries fail back to the first member after two minutes. */
 const afterOutageMs = 120_000;
 export const untoldMs = 30_000;
-/** How long the writers get to write again after the key has changed. */
+/** The time that writers have to resume writing after the key changes. */
 const afterChangeMs = 15_000;
 const patienceMs = 180_000;
 
 type Writers = ReadonlyMap<Client, Writer>;
 
 interface Cast extends Datastore {
-  /** These processes write from the start to the end. */
+  /** These processes write throughout the scenario. */
   readonly running: Writers;
 }
 
@@ -31,7 +31,7 @@ const waitAtMost = (ms: number, holds: () => boolean | Promise<boolean>): Promis
 };
 
 const waitFor = async (what: string, holds: () => boolean | Promise<boolean>): Promise<void> => {
-  if (!(await waitAtMost(patienceMs, holds))) throw new SandboxError(`waited in vain for ${what}`);
+  if (!(await waitAtMost(patienceMs, holds))) throw new SandboxError(`timed out waiting for ${what}`);
 };
 
 const allWrite = (since: number, ...groups: readonly Writers[]): boolean =>
@@ -39,7 +39,10 @@ const allWrite = (since: number, ...groups: readonly Writers[]): boolean =>
 
 const programsOf = (writers: Writers): Writers => new Map([...writers].filter(([{ kind }]) => kind === 'program'));
 
-/** Starts one process a second, the programs first. All at once would starve each other on two cores. */
+/**
+ * Starts one process per second, beginning with the programs. On two cores, they would starve each other if they all
+ * started together.
+ */
 const startAll = async ({ start }: Datastore, clients: Iterable<Client>): Promise<Writers> => {
   const { program = [], defaults = [] } = Object.groupBy(clients, ({ kind }) => kind);
   const writers = new Map<Client, Writer>();
@@ -54,10 +57,10 @@ const stopAll = (writers: Writers): void => {
   for (const writer of writers.values()) writer.stop();
 };
 
-/** Waits until a member shows an epoch of this Region for the first time after `since`, and returns that time. */
+/** Waits until a new epoch for this Region first appears on a member after `since`, and returns that time. */
 const keyNames = async ({ firstShown }: Datastore, region: string, since: number): Promise<number> => {
   const shownAt = () => [...firstShown].find(([value, at]) => value.endsWith(` ${region}`) && at >= since)?.[1];
-  await waitFor(`the key to name ${region}`, () => shownAt() !== undefined);
+  await waitFor(`the key to point to ${region}`, () => shownAt() !== undefined);
   return Number(shownAt());
 };
 
@@ -80,18 +83,18 @@ const outage = async (cast: Cast): Promise<Act> => {
   world.blackout(east);
   const [fresh] = await Promise.all([startAll(cast, running.keys()), wait(outageMs)]);
   world.heal(east);
-  // The sandbox takes a moment to listen again. That is no delay of the clients.
-  await waitFor(`${east} to take connections`, () => takesConnections(cast.eastRedis));
+  // The sandbox takes a moment to start listening again, which must not count against the clients.
+  await waitFor(`${east} to accept connections`, () => takesConnections(cast.eastRedis));
   const turnedAt = Date.now();
   await waitAtMost(afterOutageMs, () => allWrite(turnedAt, running, fresh));
   stopAll(fresh);
-  if (firstShown.size > 1) throw new SandboxError('the short outage ended in a failover: run this on a quiet machine');
-  // The functions must have seen data arrive again, or they would hold the failover that follows.
+  if (firstShown.size > 1) throw new SandboxError('the short outage caused a failover: run this on an idle machine');
+  // The functions must detect that replication has resumed, or they would block the next failover.
   await wait(Math.max(0, turnedAt + 30_000 - Date.now()));
   return { begunAt, turnedAt, endedAt: Date.now(), fresh };
 };
 
-/** Lets the writers follow a move of the primary to `region` that begins now. */
+/** Waits for the writers to follow a move to `region` that is just starting. */
 const move = async (cast: Cast, region: string): Promise<Act> => {
   const begunAt = Date.now();
   const fresh = await startAll(cast, cast.running.keys());
@@ -106,7 +109,10 @@ const failover = (cast: Cast): Promise<Act> => {
   return move(cast, west);
 };
 
-/** The old primary is back for the clients. It does not reach the new one, so it takes writes and names itself. */
+/**
+ * Clients can reach the old primary again. It cannot reach the new primary, so it still accepts writes and its key
+ * points to itself.
+ */
 const untold = async (cast: Cast): Promise<Act> => {
   const begunAt = Date.now();
   cast.world.heal(east);
@@ -117,10 +123,10 @@ const untold = async (cast: Cast): Promise<Act> => {
   return { begunAt, turnedAt: begunAt, endedAt: Date.now(), fresh };
 };
 
-/** Moves the primary home. A run that comes too soon after the return of the Region is held, and is started again. */
+/** Fails back to the home Region. A run that starts too soon after the Region recovers is held, so it is retried. */
 const switchover = async (cast: Cast): Promise<Act> => {
   const { world, eastRedis } = cast;
-  await waitFor(`${east} to copy ${west}`, () => isLinked(eastRedis));
+  await waitFor(`${east} to replicate from ${west}`, () => isLinked(eastRedis));
   const input = { datastore, mode: 'switchover' };
   const hasMoved = async (): Promise<boolean> => {
     const { output = '{}' } = await world.execution(await world.startExecution(east, input));
@@ -130,26 +136,26 @@ const switchover = async (cast: Cast): Promise<Act> => {
   return act;
 };
 
-/** Damages the key on the primary, and waits until the functions have repaired it. Only the programs read the key. */
+/** Damages the key on the primary and waits until the functions have repaired it. Only the programs read the key. */
 const damage = async (cast: Cast, harm: (redis: Redis) => Promise<unknown>): Promise<Act> => {
   const { eastRedis } = cast;
   const before = await eastRedis.get(key);
   const begunAt = Date.now();
   await harm(eastRedis);
-  const repair = waitFor('the repair of the key', async () => (await eastRedis.get(key)) === before).then(Date.now);
+  const repair = waitFor('the key to be repaired', async () => (await eastRedis.get(key)) === before).then(Date.now);
   const [fresh, turnedAt] = await Promise.all([startAll(cast, programsOf(cast.running).keys()), repair]);
   await waitAtMost(afterChangeMs, () => allWrite(turnedAt, fresh));
   stopAll(fresh);
   return { begunAt, turnedAt, endedAt: Date.now(), fresh };
 };
 
-/** Plays every act in real time. New processes start with each act, and end with it. */
+/** Runs every phase in real time. Each phase starts and stops its own new processes. */
 export const playStory = async (stage: Datastore, clients: readonly Client[]): Promise<Evidence> => {
   const { world, eastRedis, westRedis } = stage;
   const startedAt = await keyNames(stage, east, 0);
   const cast = { ...stage, running: await startAll(stage, clients) };
   await waitFor('every client to write', () => allWrite(0, cast.running));
-  // `Probe` needs to see the heartbeat move before it can notice that data stops.
+  // `Probe` must observe the heartbeat advancing before it can detect that replication has stopped.
   await wait(Math.max(0, startedAt + 25_000 - Date.now()));
   const acts = {
     outage: await outage(cast),

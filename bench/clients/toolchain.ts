@@ -6,24 +6,24 @@ import { SandboxError } from '../../sandbox/world/options.ts';
 
 export const root = path.join(import.meta.dirname, '../..');
 
-/** How the writers of one language are built. */
+/** Builds the writers for one language. */
 export interface Toolchain {
   readonly language: string;
   /** Commands that succeed if the toolchain is installed. */
   readonly needs: readonly (readonly string[])[];
-  /** Leaves all its output in `folder`. */
+  /** Writes all its output to `folder`. */
   readonly build: (folder: string) => Promise<Built>;
 }
 
 export interface Built {
   /** The installed version of each library. */
   readonly versions: Readonly<Record<string, string>>;
-  /** Starts a writer that resolves names with this hosts file. The caller appends the writer's arguments. */
+  /** The command for a writer that resolves names with this hosts file. The caller appends the writer's arguments. */
   readonly command: (hostsFile: string) => readonly string[];
 }
 
 export interface Missing {
-  /** One sentence for the reader of the table. */
+  /** A one-sentence message to print with the table. */
   readonly missing: string;
 }
 
@@ -32,7 +32,7 @@ interface RunOptions {
   readonly env?: NodeJS.ProcessEnv;
 }
 
-/** Runs a tool to its end, and returns what it printed. Throws one line if the tool fails. */
+/** Runs a tool to completion and returns its output. Throws a one-line error if the tool fails. */
 export const run = async (command: readonly string[], { cwd = root, env }: RunOptions = {}): Promise<string> => {
   const [tool = '', ...args] = command;
   const running = promisify(execFile)(tool, args, { cwd, env: { ...process.env, ...env }, maxBuffer: 2 ** 26 });
@@ -52,7 +52,7 @@ export const run = async (command: readonly string[], { cwd = root, env }: RunOp
   }
 };
 
-/** Builds in .sandbox/clients/<name>, or says which tool is missing. */
+/** Builds in .sandbox/clients/<name>, or reports which tool is missing. */
 export const buildWith = async (toolchain: Toolchain, name = toolchain.language): Promise<Built | Missing> => {
   for (const command of toolchain.needs)
     if ((await run(command).catch(() => undefined)) === undefined)

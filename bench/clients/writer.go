@@ -1,4 +1,4 @@
-// `writer go-redis <program|defaults>`: the writer for Go that test/clients/multi-db/writer.ts describes.
+// `writer go-redis <program|defaults>`: the Go writer that test/clients/multi-db/writer.ts describes.
 //
 //go:debug x509usefallbackroots=1
 package main
@@ -48,7 +48,7 @@ func connect(ctx context.Context) (*redis.MultiDBClient, error) {
 	return redis.NewMultiDBClient(ctx, &defaults)
 }
 
-// useSandbox makes the process trust the sandbox's authority, and ask only the sandbox's name server.
+// useSandbox makes the process trust the sandbox's CA and query only the sandbox's name server.
 func useSandbox() {
 	authority, err := os.ReadFile(os.Getenv("CACHE_CA_FILE"))
 	if err != nil {

@@ -1,4 +1,4 @@
-"""`writer.py redis-py <program|defaults>`: the writer for Python that test/clients/multi-db/writer.ts describes."""
+"""`writer.py redis-py <program|defaults>`: the Python writer that test/clients/multi-db/writer.ts describes."""
 
 import itertools
 import json

@@ -9,20 +9,20 @@ import { buildWorld, type SimulatedWorld } from '../../test/simulation/world.ts'
 import type { Usage } from '../prices.ts';
 import { assumed, usedIn } from '../usage.ts';
 
-/** A simulated world without clients, whose schedules run. */
+/** A simulated deployment with running schedules and no clients. */
 export interface MeteredWorld {
   readonly world: SimulatedWorld;
-  /** Lets minutes pass, and returns all that was used in them. */
+  /** Advances the clock by this many minutes and returns the usage during that time. */
   readonly usedIn: (minutes: number) => Promise<Usage>;
 }
 
 const start = Date.parse('2026-11-23T08:00:00Z');
 const limits = { untilMs: start + 86_400_000 };
 
-/** After this time every Region has published its endpoints, and the queue starts the checks. */
+/** After this time, every Region has published its endpoints and the queue is triggering the health checks. */
 const settlingMinutes = 5;
 
-/** Deploys a configuration into the simulation, lets it settle, and hands it to `use`. Every run gives the same result. */
+/** Deploys a configuration into the simulation, lets it settle, and passes it to `use`. The result is deterministic. */
 export const inMeteredWorld = async <T>(config: Config, use: (metered: MeteredWorld) => Promise<T>): Promise<T> => {
   const [directory, handlers] = [await synthesise(config), await simulatedHandlers()];
   const { clock, quiet, drive, uninstall } = installVirtualTime({ start, random: diceFor(1, 'Math.random') });

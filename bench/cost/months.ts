@@ -11,17 +11,20 @@ import { sum, times, type Usage } from '../prices.ts';
 import { managementEvents, minutesPerMonth, publishedMetrics, standing } from '../usage.ts';
 import { inMeteredWorld, type MeteredWorld } from './metered-world.ts';
 
-/** The default of `keep`. */
+/** The default for `keep`. */
 export const backupsKept = 2;
 const daysPerMonth = 30;
 const home = 'us-east-1';
 
-/** A month without an incident, with datastores as `gdf init` writes them, but in this profile, with a password and a pager. */
+/**
+ * The usage in a month without incidents. The datastores are configured as by `gdf init`, but with this profile, a
+ * password and a pager.
+ */
 export const idleDatastores = (profile: Profile, count: number): Promise<Usage> =>
-  // An hour holds all that is done regularly. With many datastores, a part of it is close enough.
+  // One hour covers all periodic work. With many datastores, a shorter sample is accurate enough.
   inMeteredWorld(datastoresOf(profile, count), (metered) => idleMonth(metered, count === 1 ? 60 : 10));
 
-/** The management events that such a month of one datastore leaves in CloudTrail. */
+/** The number of CloudTrail management events that one datastore generates in an idle month. */
 export const idleEvents = (profile: Profile): Promise<number> =>
   inMeteredWorld(datastoresOf(profile, 1), async ({ world: { history }, usedIn }) => {
     const from = history.entries.length;
@@ -29,7 +32,10 @@ export const idleEvents = (profile: Profile): Promise<number> =>
     return (managementEvents(history.entries.slice(from)) * minutesPerMonth) / 60;
   });
 
-/** What one cache with a password under `backups` adds to a month: it is checked every minute, and backed up every day. */
+/**
+ * The monthly usage added by one password-protected cache under `backups`, which is checked every minute and backed up
+ * daily.
+ */
 export const idleCache = async (): Promise<Usage> => {
   const open = configOf('backups', { profile: 'economy' });
   const caches = Object.entries(open.backups ?? {}).map(([name, cache]) => [name, withPassword(name, cache)]);
@@ -38,7 +44,9 @@ export const idleCache = async (): Promise<Usage> => {
   return sum(await inMeteredWorld(config, monthWithBackups), times(without, -1));
 };
 
-/** A month of a deployment without a datastore, with this many such caches as `gdf init` writes them, and a pager. */
+/**
+ * The monthly usage of a deployment with a pager, no datastores, and this many caches as `gdf init` configures them.
+ */
 export const idleOnlyCaches = (count: number): Promise<Usage> => {
   const { account, regions, backups = {} } = configOf('backups');
   const copies = Object.values(backups).flatMap((cache) =>
@@ -65,7 +73,7 @@ const cacheLike = (cache: BackedUpCache, name: string): readonly [string, Backed
   return [name, { ...withPassword(name, cache), replicationGroups, restore: Object.fromEntries(restore), dns }];
 };
 
-/** What `ecsServices` adds to a month of one datastore, with one service in each Region. */
+/** The monthly usage that `ecsServices` adds to one datastore, with one service in each Region. */
 export const idleService = async (): Promise<Usage> => {
   const config = datastoresOf('economy', 1);
   const ecsServices = Object.fromEntries(config.regions.map((region) => [region, [webService]]));
@@ -77,11 +85,11 @@ export const idleService = async (): Promise<Usage> => {
   );
 };
 
-/** What `gameDays` adds to a month without a game day. */
+/** The usage that `gameDays` adds to a month in which no game day runs. */
 export const gameDayAlarms = async (): Promise<Usage> =>
   sum(await standingOf(configOf('game-days')), times(await standingOf(configOf('two')), -1));
 
-/** All that is used from the loss of the primary Region until the run that replaces it has ended. */
+/** The usage from the start of a primary Region outage until the failover run completes. */
 export const failover = (): Promise<Usage> =>
   inMeteredWorld(configOf('two', { profile: 'fast' }), async ({ world, usedIn }) => {
     const hasEnded = () => world.history.entries.some(({ kind, name }) => kind === 'execution' && name === 'SUCCEEDED');
@@ -89,7 +97,7 @@ export const failover = (): Promise<Usage> =>
     const minutes: Usage[] = [];
     while (!hasEnded()) minutes.push(await usedIn(1));
     if (!world.history.entries.some(({ name }) => name === 'elasticache:promotion-accepted'))
-      throw new Error('the run promoted nothing');
+      throw new Error('the run did not promote a cluster');
     return sum(...minutes, { trace: 1 });
   });
 
@@ -119,7 +127,7 @@ const copyOf = (datastore: Datastore, name: string): readonly [string, Datastore
   },
 ];
 
-/** ElastiCache takes a password only together with TLS. */
+/** ElastiCache requires TLS for password authentication. */
 const withPassword = <Cache extends Pick<Datastore, 'replicationGroups'>>(name: string, cache: Cache): Cache => ({
   ...cache,
   access: { tls: true, auth: secretsOf(name, Object.keys(cache.replicationGroups)) },

@@ -52,7 +52,7 @@ const often = { every: '2h', keep: 12 } as const;
 const withNodes = (region: string) => ({ subnetGroup: `prod-cache-${region === east ? 'use1' : 'usw2'}` });
 const serverless = (region: string) => ({ subnets: subnetsIn(region) });
 
-/** An invented account with two Global Datastores, and five backed-up caches of all kinds. */
+/** A fictional account with two Global Datastores and five backed-up caches that cover every kind. */
 export default defineConfig({
   account,
   regions: [east, west],

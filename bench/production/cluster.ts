@@ -14,20 +14,20 @@ export interface Cluster {
   readonly ca: string;
   /** The configuration endpoint of each Region. */
   readonly hosts: Readonly<Record<string, { readonly configuration: string }>>;
-  /** The node of each shard in a Region. */
+  /** Returns a Region's nodes, one per shard. */
   readonly nodesIn: (region: string) => readonly Server[];
   readonly stop: () => Promise<void>;
 }
 
 /**
- * Starts the members, the primary first, at the addresses of the world's first Regions. Open-source servers cannot
- * replicate between two clusters. So all nodes form one cluster, in which each shard has one node in each Region, and a
+ * Starts the members, primary first, at the addresses of the sandbox's first Regions. Open-source servers cannot
+ * replicate between two clusters, so all nodes form a single cluster in which each shard has one node per Region. A
  * promotion is a takeover of every shard.
  */
 export const startCluster = async (members: readonly ClusterRef[], shards: number): Promise<Cluster> => {
   const layout = { clusterEnabled: true, shards, nodesPerShard: 1, port: await freePort() };
   const names = members.map((member) => endpointNames({ ...member, ...layout, tls: true }));
-  // ElastiCache's certificate has one wildcard for all names of a cluster.
+  // ElastiCache's certificate has one wildcard that covers all of a cluster's names.
   const servers = new Servers(names.map(({ configuration = '' }) => configuration.replace('clustercfg', '*')));
   const endpoints: tls.Server[] = [];
   const stop = async (): Promise<void> => {
@@ -62,8 +62,8 @@ export const startCluster = async (members: readonly ClusterRef[], shards: numbe
       names: () => addresses,
       addressFor: (_, host) => ({ host: addresses.get(host) ?? host, port }),
       promote: ({ region }) => takeOver(nodesIn(region)),
-      // The nodes learn of it over the cluster bus.
-      demote: ({ region }) => untilAll(nodesIn(region), 'the old primaries to follow', /role:slave/),
+      // The nodes detect the takeover over the cluster bus.
+      demote: ({ region }) => untilAll(nodesIn(region), 'the old primaries to become replicas', /role:slave/),
     };
     const hosts = Object.fromEntries(
       members.map(({ region }, index) => [region, { configuration: names[index]?.configuration ?? '' }]),
@@ -84,7 +84,7 @@ const join = async ([primaries = [], ...secondaries]: readonly (readonly Server[
   for (const [index, { control }] of all.entries())
     for (const { ip, port, cluster } of all.slice(0, index))
       await control.call('CLUSTER', 'MEET', ip, port, cluster?.busPort ?? 0);
-  await waitUntil('the nodes to know each other', async () => {
+  await waitUntil('the nodes to discover each other', async () => {
     const views = await Promise.all(all.map(({ control }) => control.call('CLUSTER', 'NODES')));
     return views.every((view) => String(view).match(/ master |,master /g)?.length === all.length);
   });
@@ -98,9 +98,9 @@ const takeOver = async (nodes: readonly Server[]): Promise<void> => {
   for (const { control } of nodes) await control.call('CLUSTER', 'FAILOVER', 'TAKEOVER');
 };
 
-/** Waits until each of these replicas has the data of its primary. */
+/** Waits until each of these replicas has synced with its primary. */
 export const untilInStep = (nodes: readonly Server[]): Promise<void> =>
-  untilAll(nodes, 'the replicas to be in step', /master_link_status:up/);
+  untilAll(nodes, 'the replicas to sync', /master_link_status:up/);
 
 const untilAll = (nodes: readonly Server[], what: string, replication: RegExp): Promise<void> =>
   waitUntil(what, async () =>
@@ -110,8 +110,8 @@ const untilAll = (nodes: readonly Server[], what: string, replication: RegExp): 
   );
 
 /**
- * Passes everything to a Region's first node, so that its access string decides. Only its list of the shards is replaced
- * by that of the Region's own nodes, as ElastiCache would answer.
+ * Forwards everything to a Region's first node, so that the node's access string applies. Only the shard list is
+ * replaced with the Region's own nodes, as ElastiCache would return it.
  */
 const configurationEndpoint = (nodes: readonly Server[], { certificate: { key, cert, ca } }: Servers): tls.Server => {
   const slots = encoded(
@@ -121,7 +121,7 @@ const configurationEndpoint = (nodes: readonly Server[], { certificate: { key, c
   return tls.createServer({ key, cert }, (client) => {
     const node = tls.connect({ host: first?.ip, port: first?.port, ca, servername: first?.cluster?.host });
     client.pipe(node);
-    // No other answer to the functions is a list here, and this one is short enough for one packet.
+    // This is the only array reply that the functions get here, and it fits in one packet.
     node.on('data', (chunk: Buffer) => client.write(chunk.toString().replace(/^\*\d[\s\S]*/m, () => slots)));
     client.on('error', () => {}).on('close', () => node.destroy());
     node.on('error', () => {}).on('close', () => client.destroy());

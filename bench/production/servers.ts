@@ -7,9 +7,9 @@ import { Redis } from 'ioredis';
 import { type Certificate, issueCertificate } from '../../sandbox/redis/certificates.ts';
 import { findRedisServer, RedisServerUnusable, startWatchdog } from '../../sandbox/redis/server.ts';
 
-/** The login of the functions, which may do what docs/deploy.md says and nothing else. */
+/** The functions' credentials, which have exactly the permissions in docs/deploy.md. */
 export const functionsLogin = { username: 'failover', password: 'password-of-the-functions' };
-/** The login of applications, of replicas, and of what ElastiCache would do. */
+/** The credentials for applications, replicas, and the actions that ElastiCache would perform. */
 export const fullLogin = { username: 'application', password: 'password-of-the-application' };
 
 const accessString = /^ {4}(on ~failover:\* .+)$/m.exec(
@@ -20,17 +20,17 @@ export interface ServerSpec {
   readonly ip: string;
   readonly port: number;
   readonly tls: boolean;
-  /** With cluster mode: the name that the node announces, and the port of the cluster bus. */
+  /** In cluster mode, the name that the node announces and the cluster bus port. */
   readonly cluster?: { readonly host: string; readonly busPort: number };
 }
 
 export interface Server extends ServerSpec {
-  /** Over a Unix socket, with every permission. */
+  /** A connection over a Unix socket, with full permissions. */
   readonly control: Redis;
   readonly signal: (name: NodeJS.Signals) => void;
 }
 
-/** Real servers that do TLS themselves, under one certificate. None outlives this process. */
+/** Real servers that terminate TLS themselves and share one certificate. They never outlive this process. */
 export class Servers {
   readonly certificate: Certificate;
   readonly #folder = mkdtempSync(path.join(tmpdir(), 'gdf-'));
@@ -46,7 +46,7 @@ export class Servers {
     }
   }
 
-  /** Resolves once the server answers. Throws `RedisServerUnusable`. */
+  /** Resolves once the server responds. Throws `RedisServerUnusable`. */
   async start(spec: ServerSpec): Promise<Server> {
     const program = findRedisServer();
     if (!program) throw new RedisServerUnusable('neither valkey-server nor redis-server is on the PATH');
@@ -64,7 +64,7 @@ export class Servers {
     this.#watchdog.guard(this.#started.map(({ pid }) => pid));
     if ((await Promise.race([control.ping(), once(child, 'exit')])) !== 'PONG')
       throw new RedisServerUnusable(
-        `${program} did not start on ${spec.ip}: it must be of version 7 or later, with TLS`,
+        `${program} did not start on ${spec.ip}: it must be version 7 or later, with TLS support`,
       );
     return { ...spec, control, signal: (name) => child.kill(name) };
   }
@@ -100,7 +100,7 @@ const withTls = [
   'tls-cluster yes',
 ];
 
-/** The nodes never fail over by themselves: that is for the simulated ElastiCache to decide. */
+/** The nodes never fail over automatically, because the simulated ElastiCache makes that decision. */
 const withCluster = [
   'cluster-enabled yes',
   'cluster-preferred-endpoint-type hostname',

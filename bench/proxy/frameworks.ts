@@ -5,17 +5,22 @@ import { runIsolated } from './frameworks/namespace.ts';
 
 export { frameworkNames } from './frameworks/catalogue.ts';
 
-/** Unchanged applications on real servers, by name and through the proxy. Takes about five minutes of real time. */
+/**
+ * Runs unmodified applications on real servers, both through a DNS name and through the proxy. Takes about five minutes
+ * of real time.
+ */
 export const frameworks = async (rows?: readonly string[]): Promise<void> => {
   const obstacle = await runIsolated(['true']);
   if (obstacle) {
     const [reason] = obstacle.split('\n');
-    console.log(`\nThe frameworks are left out, because they need Linux's user namespaces, ip and nft: ${reason}`);
+    console.log(`\nThe frameworks are skipped because they require Linux user namespaces, ip and nft: ${reason}`);
     return;
   }
   const installed = await installFrameworks(rows);
   if (installed.length === 0) return;
-  console.error('bench proxy: playing a busy primary, an outage, a failover and a switchover, for about five minutes');
+  console.error(
+    'bench proxy: simulating a busy primary, an outage, a failover and a switchover; this takes about five minutes',
+  );
   const main = path.join(import.meta.dirname, 'frameworks/main.ts');
   const failure = await runIsolated([process.execPath, main, JSON.stringify(installed)]);
   if (failure) throw new SandboxError(failure);

@@ -5,9 +5,12 @@ import { failOver, inSeconds, played, runs, standby } from './runs.ts';
 
 const moves = 1000;
 
-/** How soon a service that has lost the host wakes somebody, and how often `follows` is false. */
+/**
+ * Measures how soon you are paged about a service that has reverted to the old host, and how often `follows` is
+ * reported incorrectly.
+ */
 export const printFollows = async (): Promise<void> => {
-  printTable(`Seconds until RestartStuck is paged, in ${runs} simulated runs`, [await revertRow()]);
+  printTable(`Seconds until RestartStuck is paged, over ${runs} simulated runs`, [await revertRow()]);
   printTable(`Random moves with releases, failing tasks, rollbacks and lagging reads`, [
     await movesRow({ rollbackRenewsDate: false }),
     await movesRow({ rollbackRenewsDate: true }),
@@ -32,7 +35,7 @@ const revertRow = async (): Promise<Row> => {
       delays.push((await paged('RestartStuck')) - revertedAt);
     });
   const story = 'a task definition with the old host is released after a failover';
-  return { story, 'median s': inSeconds(median(delays)), 'worst s': inSeconds(largest(delays)) };
+  return { scenario: story, 'median s': inSeconds(median(delays)), 'worst s': inSeconds(largest(delays)) };
 };
 
 const movesRow = async ({ rollbackRenewsDate }: { rollbackRenewsDate: boolean }): Promise<Row> => {

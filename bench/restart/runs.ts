@@ -1,7 +1,7 @@
 import { losePrimary, minute, second, untilPublished } from '../../test/scenarios/moves.ts';
 import { type Scenario, type SimulationRun, type Stage, simulateRun } from '../../test/simulation.ts';
 
-/** The simulated runs of a world with ECS services. */
+/** Simulated runs of a deployment with ECS services. */
 
 export const runs = 20;
 export const standby = 'us-west-2';
@@ -11,7 +11,7 @@ export const failOver = (stage: Stage): Promise<void> => {
   return untilPublished(stage);
 };
 
-/** The story begins at a random second of the minute. Throws if the run fails. */
+/** Starts the scenario at a random second within the minute. Throws if the run fails. */
 export const played = async (
   seed: number,
   shape: 'two' | 'several',

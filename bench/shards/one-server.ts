@@ -2,15 +2,15 @@ import type { CacheNetwork } from '../../functions/middleware/cache-network.ts';
 import { slotCount } from '../../functions/redis/hash-tags.ts';
 import { realNetwork } from '../../functions/redis/real-network.ts';
 
-/** The slots of the n-th of some shards, spread evenly. */
+/** Returns the slot range of the n-th shard when slots are distributed evenly. */
 export const slotsOf = (index: number, shards: number): readonly [first: number, last: number] => [
   Math.floor((index * slotCount) / shards),
   Math.floor(((index + 1) * slotCount) / shards) - 1,
 ];
 
 /**
- * The real network, on which one server on this machine stands for every shard of a cluster. Each shard costs the
- * function a connection, a login and all commands, as in a real cluster. Only the list of shards is made up.
+ * Wraps the real network so that one local server stands in for every shard of a cluster. As in a real cluster, the
+ * function has to connect, authenticate and send all commands for each shard. Only the shard list is fake.
  */
 export const oneServerAs = (shards: number): CacheNetwork => ({
   ...realNetwork,

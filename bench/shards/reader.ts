@@ -1,4 +1,7 @@
-/** A process that does what `TouchCache` and `FenceCache` do, and prints what that cost. Its argument is an `Order`. */
+/**
+ * A process that does the work of `TouchCache` and `FenceCache` and prints what it cost. Its argument is a
+ * `ReaderRequest`.
+ */
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Settings } from '../../functions/contract/settings.ts';
 import type { Target } from '../../functions/contract/touch.ts';
@@ -11,11 +14,11 @@ export interface Order {
   readonly target: Target;
   readonly shards: number;
   readonly rounds: number;
-  /** The share of a core that the function has in Lambda. */
+  /** The fraction of a core that the function has in Lambda. */
   readonly share: number;
 }
 
-/** The CPU time of one request, and whether it got through to every shard. */
+/** The CPU time of one request, and whether it reached every shard. */
 interface Cost {
   readonly cpuMs: number;
   readonly isWhole: boolean;
@@ -31,7 +34,10 @@ const { target, shards, rounds, share }: Order = JSON.parse(process.argv[2] ?? '
 
 const cpuMs = (): number => (process.cpuUsage().user + process.cpuUsage().system) / 1000;
 
-/** The deadlines run on the time that Lambda would need for the work so far, so that other load on this machine hardly counts. */
+/**
+ * Timeouts are based on the time that Lambda would need for the work so far, so other load on this machine has little
+ * effect.
+ */
 const workedMs = (): number => cpuMs() / share;
 const sleep = async (ms: number): Promise<void> => {
   for (const due = workedMs() + ms; workedMs() < due; ) await wait(100, 0, { ref: false });
@@ -47,7 +53,7 @@ const costOf = async (request: () => Promise<boolean>): Promise<Cost> => {
   return { cpuMs: cpuMs() - before, isWhole };
 };
 
-/** What `Probe` asks for in a secondary Region, which is the most: its own cache, and the primary. */
+/** The most expensive request: `Probe` in a secondary Region reads both the local cache and the primary. */
 const look = async (): Promise<boolean> => {
   const request = { datastore: 'sessions', local: { target, beat: false, canary: false }, remote: { target } };
   const touch = touchCache(surroundings, { region: 'us-west-2' } as Settings);
@@ -55,7 +61,7 @@ const look = async (): Promise<boolean> => {
   return remote?.wrote === true && local?.shards.filter(({ role }) => role !== 'unknown').length === shards;
 };
 
-/** Only tried: on one server, the pause of the first shard would hold all others back. */
+/** Only a trial fence, because on a single server, pausing the first shard would block all the others. */
 const fence = async (): Promise<boolean> => {
   const answer = await fenceCache(surroundings)({ datastore: 'sessions', target, act: 'try', mark: 'bench', until: 0 });
   return answer.shards.filter(({ marked }) => marked).length === shards;

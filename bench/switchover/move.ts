@@ -7,19 +7,20 @@ export interface Moved {
   /** Undefined if the run was stopped. */
   readonly outcome: string | undefined;
   readonly reason: string | undefined;
-  /** The longest time between two acknowledged writes of one client. */
+  /** The longest gap between two acknowledged writes from one client. */
   readonly waitMs: number;
   readonly writes: number;
   readonly lost: number;
-  /** From the stop of the run until the old primary answered a write again, by accepting or by refusing it. */
+  /** The time from stopping the run until the old primary responded to a write again, by accepting or rejecting it. */
   readonly fencedMs?: number;
 }
 
-/** The states in which a run is stopped, at a random moment of the first second. */
+/** The states in which a run can be stopped, at a random point in the state's first second. */
 const states = ['AssessHealth', 'SwitchOver', 'CheckPromotion', 'PublishParameters', 'VerifyCutover'];
 
 /**
- * Moves the primary to the other Region. Waits until clients write there or, if the run was stopped before, here again.
+ * Moves the primary to the other Region. Waits until clients write there, or to the original primary if the run was
+ * stopped early.
  */
 export const moveOnce = async (stage: Stage, { isStopped }: { readonly isStopped: boolean }): Promise<Moved> => {
   const { world, scene, clients } = stage;
@@ -65,10 +66,10 @@ const stopSomewhere = async (stage: Stage, { sfn, executionArn, begun }: Run): P
       return hasBegun() || status !== 'RUNNING';
     });
     await new Promise((resolve) => setTimeout(resolve, random() * 1000));
-    // The run may have ended meanwhile.
+    // The run may have finished in the meantime.
     await sfn.send(new StopExecutionCommand({ executionArn })).catch(() => {});
     const since = performance.now();
-    // A replica refuses the write. That also shows that clients are no longer held back.
+    // A replica rejects the write, which also shows that clients are no longer blocked.
     await old.set('bench:fence', 1, 'PX', 1000).catch(() => {});
     return performance.now() - since;
   } finally {
@@ -76,7 +77,7 @@ const stopSomewhere = async (stage: Stage, { sfn, executionArn, begun }: Run): P
   }
 };
 
-/** The number of acknowledged writes that the published primary does not have. */
+/** Counts the acknowledged writes that are missing from the published primary. */
 const lostOf = async (
   stage: Stage,
   writes: readonly { readonly key: string; readonly value: string }[],

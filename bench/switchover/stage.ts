@@ -11,8 +11,8 @@ import { freshAssembly, startWorld, type World } from '../../sandbox/world.ts';
 export const promotionMs = 2_000;
 const secondMs = 1_000;
 /**
- * After this time, a step counts as stuck and the measurement fails. `Reconcile` needs up to two minutes to finish what
- * a stopped run left undone.
+ * A step that takes longer than this is considered stuck, and the measurement fails. `Reconcile` needs up to two
+ * minutes to complete the work of a stopped run.
  */
 const patienceMs = 300_000;
 
@@ -63,13 +63,13 @@ const writer = ({ world, scene, random }: Omit<Stage, 'clients'>, name: string):
     onChange: () => {},
   });
 
-/** The published record that clients follow: the one with the highest epoch of all Regions. */
+/** Returns the published endpoint that clients follow: the one with the highest epoch across all Regions. */
 export const newest = ({ world, scene }: Pick<Stage, 'world' | 'scene'>) =>
   Object.values(publishedIn(world, scene))
     .filter((record) => record !== undefined)
     .sort((a, b) => b.epoch.counter - a.epoch.counter)[0];
 
-/** A direct connection to the server of the published primary. */
+/** Opens a direct connection to the published primary. */
 export const connectToPrimary = ({ world, scene }: Stage): Redis => {
   const servers = world.redis.get(scene.datastore);
   const host = servers?.names().get(newest({ world, scene })?.primary ?? '');
@@ -79,7 +79,8 @@ export const connectToPrimary = ({ world, scene }: Stage): Redis => {
 
 export const waitUntil = async (what: string, holds: () => boolean | Promise<boolean>): Promise<void> => {
   const end = performance.now() + patienceMs;
-  if (!(await until(holds, { isOver: () => performance.now() > end }))) throw new Error(`waited in vain for ${what}`);
+  if (!(await until(holds, { isOver: () => performance.now() > end })))
+    throw new Error(`timed out waiting for ${what}`);
 };
 
 /**
@@ -95,7 +96,7 @@ export const settled = async ({ world, scene, clients }: Stage): Promise<void> =
     return group?.Status === 'available' ? primary : undefined;
   };
   const servers = world.redis.get(scene.datastore);
-  await waitUntil('every replica to be in step', async () => {
+  await waitUntil('every replica to sync', async () => {
     const links = (servers?.nodes ?? []).map((node) => servers?.replication(node, 'master_link_status'));
     return !(await Promise.all(links)).includes('down');
   });
@@ -105,7 +106,7 @@ export const settled = async ({ world, scene, clients }: Stage): Promise<void> =
     return seen[0] !== undefined && [...seen, ...published].every((primary) => primary === seen[0]);
   });
   const since = world.clock.now();
-  await waitUntil('clients to write again', () => {
+  await waitUntil('clients to resume writing', () => {
     const published = newest({ world, scene });
     return clients.every(
       ({ last }) => last !== undefined && last.at > since + secondMs && last.host === published?.primary,

@@ -12,14 +12,14 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.logging.LogManager;
 
-/** What a Java program needs to run against the servers of a bench. */
+/** Helpers for running a Java program against the benchmark's servers. */
 final class Bench {
   static final String USER = System.getenv("CACHE_USER");
   static final String PASSWORD = System.getenv("CACHE_PASSWORD");
 
   private Bench() {}
 
-  /** Turns logging off, trusts the bench's authority, and ends the JVM when its input ends. */
+  /** Turns logging off, trusts the benchmark's CA, and exits the JVM when its input is closed. */
   static void prepare() throws IOException, GeneralSecurityException {
     LogManager.getLogManager().reset();
     new Thread(Bench::endWithInput).start();
@@ -36,7 +36,7 @@ final class Bench {
     System.setProperty("javax.net.ssl.trustStore", file.toString());
   }
 
-  /** Lettuce's own resolver would ask a name server. The JVM's reads the bench's hosts file. */
+  /** Lettuce's own resolver would query a name server. The JVM's resolver reads the benchmark's hosts file. */
   static ClientResources.Builder resources() {
     return ClientResources.builder().addressResolverGroup(DefaultAddressResolverGroup.INSTANCE);
   }
@@ -73,7 +73,7 @@ final class Bench {
     try {
       System.in.transferTo(OutputStream.nullOutputStream());
     } catch (IOException broken) {
-      // A broken input has ended too.
+      // Treat a read error as the end of the input.
     }
     Runtime.getRuntime().halt(0);
   }

@@ -19,7 +19,7 @@ import redis.clients.jedis.MultiDbClient;
 import redis.clients.jedis.MultiDbConfig;
 import redis.clients.jedis.SslOptions;
 
-/** Writes with a program of the docs, or with the same library and its defaults. */
+/** Writes with a program from the docs, or with the same library and its defaults. */
 final class Writer {
   private static final List<Member> MEMBERS =
       Stream.of(System.getenv("CACHE_MEMBERS").split(","))

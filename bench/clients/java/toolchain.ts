@@ -4,14 +4,14 @@ import { root, run, type Toolchain } from '../toolchain.ts';
 
 const programs = 'docs/clients/multi-db/java';
 const listJars = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath';
-/** Several JVMs run at once, and each for a short time. */
+/** Several short-lived JVMs run concurrently. */
 const smallJvm = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmx128m'];
 
-/** Maven keeps a jar in `<artifact>/<version>/`. */
+/** Maven stores each jar in `<artifact>/<version>/`. */
 const versionOf = (artifact: string, jars: string): string =>
   new RegExp(`/${artifact}/([^/]+)/${artifact}-`).exec(jars)?.[1] ?? 'unknown';
 
-/** Compiles this file with the programs of the docs, against the versions of their pom.xml. */
+/** Compiles this file together with the programs in the docs, against the versions in their pom.xml. */
 export const javaProgram = (file: string): Toolchain => ({
   language: 'Java',
   needs: [

@@ -10,7 +10,10 @@ import type { Pair } from './pair.ts';
 const connections = 500;
 const moves = 200;
 
-/** The proxy's resident memory while the primary moves again and again. After each move, its clients connect at once. */
+/**
+ * Measures the proxy's resident memory while the primary moves repeatedly. After each move, all clients reconnect at
+ * the same time.
+ */
 export const memory = async ({ east, west, proxy, version }: Pair): Promise<void> => {
   const rows: Row[] = [];
   const note = async (when: string): Promise<void> => {
@@ -24,19 +27,19 @@ export const memory = async ({ east, west, proxy, version }: Pair): Promise<void
   await note(`with ${connections} connections`);
   for (let move = 1; move <= moves; move += 1) {
     const [{ control }, region] = move % 2 === 1 ? [west, 'us-west-2'] : [east, 'us-east-1'];
-    if (sockets.some(({ closed }) => closed)) throw new SandboxError(`a connection ended before move ${move}`);
+    if (sockets.some(({ closed }) => closed)) throw new SandboxError(`a connection closed before move ${move}`);
     const ended = sockets.map((socket) => new Promise((resolve) => socket.once('close', resolve)));
     await Promise.all([control.set(redisKeys.primary, `${move + 1} ${region}`), ...ended]);
     sockets = await openAll(move % 10 === 0 ? connections : connections / 10);
     if (move === 10 || move % 50 === 0) await note(`the same, after ${move} moves`);
   }
   for (const socket of sockets) socket.destroy();
-  printTable(`Memory of ${version}`, rows, [
-    `With TLS, shared libraries, and the public authorities. Every tenth move has ${connections} connections, the others ${connections / 10}.`,
+  printTable(`Memory usage of ${version}`, rows, [
+    `Includes TLS, shared libraries and the public CAs. Every tenth move has ${connections} connections, and the others have ${connections / 10}.`,
   ]);
 };
 
-/** Resolves once the server has answered. */
+/** Resolves once the server has responded. */
 const open = async (port: number): Promise<Socket> => {
   const socket = connect(port, '127.0.0.1').on('error', () => {});
   socket.write(`AUTH ${fullLogin.username} ${fullLogin.password}\r\n`);

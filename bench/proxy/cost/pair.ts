@@ -7,22 +7,22 @@ import { freePort } from '../../../sandbox/world/datastores.ts';
 import { Cleanup } from '../../../sandbox/world/options.ts';
 import { fullLogin, type Server, Servers } from '../../production/servers.ts';
 
-/** Two masters that do TLS themselves, and a proxy in front of them. The keys name `east`. */
+/** Two masters that terminate TLS themselves, behind a proxy. Both keys point to `east`. */
 export interface Pair {
   readonly east: Server;
   readonly west: Server;
   readonly proxy: RunningProxy;
-  /** Starts another proxy, with these variables. */
+  /** Starts another proxy with these environment variables. */
   readonly startAnother: (env?: Readonly<Record<string, string>>) => Promise<RunningProxy>;
   readonly caFile: string;
-  /** Such as `HAProxy 2.6.12`. */
+  /** For example, `HAProxy 2.6.12`. */
   readonly version: string;
   readonly cleanup: Cleanup;
 }
 
 const hostOf = (region: string): string => `${region}.bench.cache.amazonaws.com`;
 
-/** Measures on a new pair. Leaves nothing running. */
+/** Runs a measurement on a new pair and cleans up afterwards. */
 export const onPair = async (measure: (pair: Pair) => Promise<void>): Promise<void> => {
   const cleanup = new Cleanup();
   try {
@@ -45,7 +45,7 @@ const startPair = async (cleanup: Cleanup): Promise<Pair> => {
   }));
   const dns = await startDns({ zones: () => [], names: () => new Map(members.map(({ host }) => [host, '127.0.0.1'])) });
   cleanup.add(dns.close);
-  // In production, HAProxy has all public authorities in its memory.
+  // In production, HAProxy keeps all the public CAs in memory.
   const ca = [servers.certificate.ca, ...rootCertificates].join('\n');
   const plan: ProxyPlan = { datastore: 'sessions', members, tls: true, ca, nameserver: `${dns.host}:${dns.port}` };
   const startAnother: Pair['startAnother'] = async (env) => {

@@ -17,7 +17,7 @@ const loads: Readonly<Record<string, string>> = {
 const ways = ['direct', 'unsteered', 'proxy', 'socket'] as const;
 type Way = (typeof ways)[number];
 
-/** Compares the proxy with direct TLS, and with an HAProxy that only forwards. */
+/** Compares the proxy with a direct TLS connection and with an HAProxy that only forwards traffic. */
 export const throughput = async (pair: Pair): Promise<void> => {
   const { east, proxy, caFile, version, cleanup } = pair;
   const [tool] = ['valkey-benchmark', 'redis-benchmark'].flatMap(
@@ -42,7 +42,7 @@ export const throughput = async (pair: Pair): Promise<void> => {
     rows.push({ load, ...(await compare(rateOf)) });
   }
   printTable(`Throughput of ${version}`, rows, [
-    `SET of 100 bytes. Medians of ${rounds} rounds; each share compares the runs of one round. Client, proxy and server share\nthis machine's cores, and no network lies between them.`,
+    `SET of 100 bytes. Medians of ${rounds} rounds; each ratio compares runs from the same round. Client, proxy and server share\nthis machine's cores, with no network between them.`,
   ]);
 };
 

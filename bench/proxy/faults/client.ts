@@ -4,13 +4,13 @@ import { Redis } from 'ioredis';
 import { fullLogin } from '../../production/servers.ts';
 import type { Call, Connection, Role, Way } from './history.ts';
 
-/** The set of all writes, and the channel of the subscribers. A blocker waits for the list with its own name. */
+/** The set that stores all writes, and the subscribers' channel. A blocker waits on a list named after itself. */
 export const [writesKey, channel] = ['writes', 'news'];
 
 export interface ClientSpec {
   readonly role: Role;
   readonly way: Way;
-  /** Between two commands, and before a new connection. @default 50 */
+  /** The delay between commands and before reconnecting. @default 50 */
   readonly pauseMs?: number;
 }
 
@@ -25,17 +25,17 @@ interface Surroundings {
   readonly notes: { readonly connections: Connection[]; readonly calls: Call[] };
 }
 
-/** No timeout and no retry, so that only the other side ends a connection. */
+/** No timeouts or retries, so that only the remote side closes a connection. */
 const patient = { connectTimeout: 0, retryStrategy: null, enableReadyCheck: false, disableClientInfo: true };
 
 let [clientCount, writeCount] = [0, 0];
 
-/** Keeps one connection, and opens another when that one ends. Notes each connection and each answer. */
+/** Keeps one connection open and reconnects when it closes. Records every connection and response. */
 export class Client {
   readonly name: string;
   readonly role: Role;
   readonly way: Way;
-  /** The last answer that was no error. */
+  /** The last successful response. */
   lastSuccess: Call | undefined;
   readonly #pauseMs: number;
   readonly #notes: Surroundings['notes'];
@@ -53,12 +53,12 @@ export class Client {
     void this.#run(route);
   }
 
-  /** Whether a node has answered on the present connection. */
+  /** Whether a node has responded on the current connection. */
   get isAnswered(): boolean {
     return this.#connection?.node !== undefined && this.#connection.endedAt === undefined;
   }
 
-  /** Ends the connection from this side. */
+  /** Closes the connection from the client side. */
   reconnect(): void {
     const redis = this.#redis;
     this.#redis = undefined;
@@ -77,7 +77,7 @@ export class Client {
       const redis = new Redis({ ...route(), ...fullLogin, ...patient }).on('error', () => {});
       [this.#redis, this.#connection] = [redis, connection];
       this.#notes.connections.push(connection);
-      // A command fails when its connection ends, and the end is noted below.
+      // A command fails when its connection closes, and the close is recorded below.
       this.#work(redis, connection).catch(() => {});
       await new Promise((resolve) => redis.once('end', resolve));
       if (this.#redis === redis) connection.endedAt = Date.now();

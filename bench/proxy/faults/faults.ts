@@ -2,15 +2,18 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { Fault, NodeSpan } from './history.ts';
 import type { Node, Stage } from './stage.ts';
 
-/** A fault that is over. `aftermath` plays what remains of it, while the clients should work again. */
+/**
+ * A fault that has ended. `aftermath` simulates its remaining effects, during which clients should already be working
+ * again.
+ */
 export interface Played extends Fault {
   readonly aftermath?: () => Promise<void>;
 }
 
-/** How long a replaced primary stays a master that takes writes. Longer than the judge's grace. */
+/** How long a replaced primary remains a writable master. This is longer than the judge's grace period. */
 const UNTOLD_MS = 6000;
 
-/** A stopped process looks like one that runs a slow command: its host accepts connections and data. */
+/** A stopped process looks like a server running a slow command: its host still accepts connections and data. */
 export const stall = async (stage: Stage, { node, ms }: { node: Node; ms: number }): Promise<Played> => {
   const from = Date.now();
   node.signal('SIGSTOP');
@@ -34,15 +37,15 @@ export const switchOver = async (
 
 interface Loss {
   readonly heir: Node;
-  /** From the loss to the promotion. */
+  /** The time from the outage to the promotion. */
   readonly lostMs: number;
-  /** From the promotion to the key's change. */
+  /** The time from the promotion to the key change. */
   readonly unannouncedMs: number;
-  /** From the key's change to the old primary's return. */
+  /** The time from the key change until the old primary recovers. */
   readonly awayMs: number;
 }
 
-/** Loses the primary, and promotes another Region. The old primary returns untold. */
+/** Takes down the primary and promotes another Region. The old primary recovers without being demoted. */
 export const failOver = async (stage: Stage, { heir, lostMs, unannouncedMs, awayMs }: Loss): Promise<Played> => {
   const from = Date.now();
   const old = stage.primary;
@@ -62,13 +65,13 @@ export const failOver = async (stage: Stage, { heir, lostMs, unannouncedMs, away
 
 interface Replacement {
   readonly old: Node;
-  /** An old primary otherwise becomes a replica. */
+  /** If false, the old primary becomes a replica. */
   readonly staysMaster: boolean;
-  /** For how long DNS gives the old address once more. */
+  /** How long DNS reverts to the old address. */
   readonly staleMs: number;
 }
 
-/** A failover within a Region: the Region's name leads to its other node. The key stays. */
+/** A failover within a Region: the Region's DNS name moves to its other node. The key does not change. */
 export const replaceNode = async (stage: Stage, { old, staysMaster, staleMs }: Replacement): Promise<Played> => {
   const from = Date.now();
   const [heir, isPrimary] = [stage.twinOf(old), old === stage.primary];
@@ -93,7 +96,7 @@ const answerStale = async (stage: Stage, { old, staleMs }: Omit<Replacement, 'st
   return since(from, stage.twinOf(old));
 };
 
-/** Loses no write. Returns when the old primary became a replica. */
+/** Swaps the roles without losing any writes. Returns the time at which the old primary became a replica. */
 const swapRoles = async (stage: Stage, heir: Node): Promise<NodeSpan> => {
   const old = stage.primary;
   await old.control.call('CLIENT', 'PAUSE', 60_000, 'WRITE');

@@ -15,11 +15,13 @@ interface Table {
 
 const ways: readonly Way[] = ['proxy', 'direct'];
 
-/** Resolves once the primary has answered each client. */
+/** Resolves once the primary has responded to every client. */
 const admitWorking = async (stage: Stage, spec: ClientSpec, count = 1): Promise<readonly Client[]> => {
   const clients = stage.admit(spec, count);
   if (await untilWorking(stage, { clients, since: 0 })) return clients;
-  throw new SandboxError(`a ${spec.role} got no answer before any fault. The proxy's log:\n${stage.proxy.log()}`);
+  throw new SandboxError(
+    `a ${spec.role} did not get a response before any fault was injected. The proxy's log:\n${stage.proxy.log()}`,
+  );
 };
 
 const busy = (): Promise<Table> =>
@@ -47,8 +49,8 @@ const busy = (): Promise<Table> =>
       'ended, through the proxy': share(clients, 'proxy'),
       'ended, direct': share(clients, 'direct'),
     }));
-    const note = 'Without PROXY_STALE_READS. A connection without an answer 10 s after the stall counts as ended.';
-    return { title: 'The primary is busy for 30 s, and nothing moves', rows, note };
+    const note = 'Without PROXY_STALE_READS. A connection that has no response 10 s after the stall counts as ended.';
+    return { title: 'The primary is busy for 30 s, without a failover', rows, note };
   });
 
 const files = (): Promise<Table> =>
@@ -59,7 +61,7 @@ const files = (): Promise<Table> =>
       await within(3000, () => clients.every(({ isAnswered }) => isAnswered));
     }
     const served = stage.clients.filter(({ isAnswered }) => isAnswered).length;
-    // Each time, a waiting client may take the files that a health check had.
+    // Each time, a waiting client can take the file descriptors that a health check was using.
     for (let cut = 0; cut < 12; cut += 1) {
       await stage.standby(cut % 2).control.call('CLIENT', 'KILL', 'USER', 'proxy');
       await wait(700);
@@ -75,12 +77,12 @@ const files = (): Promise<Table> =>
       'writes on the old primary': writesOn(old.ip),
       'writes on the new primary': writesOn(heir.ip),
     };
-    const note = `Each client writes once a second. The replicas end the connections of the health checks, and then the key changes. The
-old primary stays a master. Writes count for 10 s, from 2 s after the key's change.`;
+    const note = `Each client writes once a second. The replicas close the health check connections, and then the key changes. The
+old primary stays a master. Writes are counted for 10 s, starting 2 s after the key changes.`;
     return { title: 'A failover with 1,024 file descriptors and too many clients', rows: [row], note };
   });
 
-/** One row without the setting and one with it, side by side. */
+/** Measures one row without the setting and one with it, concurrently. */
 const withAndWithout = (measure: (stage: Stage) => Promise<Row>): Promise<readonly Row[]> =>
   Promise.all(
     [false, true].map(async (staleReads) => ({
@@ -90,7 +92,7 @@ const withAndWithout = (measure: (stage: Stage) => Promise<Row>): Promise<readon
   );
 
 const outage = async (): Promise<Table> => ({
-  title: 'An outage of three minutes, which ends with a failover',
+  title: 'A three-minute outage that ends with a failover',
   rows: await withAndWithout(async (stage) => {
     const clients = await admitWorking(stage, { role: 'reader', way: 'proxy' });
     const { to } = await failOver(stage, { heir: stage.standby(), lostMs: 179_000, unannouncedMs: 1000, awayMs: 0 });
@@ -99,18 +101,18 @@ const outage = async (): Promise<Table> => ({
     const gaps = times.map((at, index) => at - (times[index - 1] ?? at));
     return { 'longest time without a read': secondsOf(largest(gaps)) };
   }),
-  note: 'The client reads every 50 ms, and has no timeout. The key changes 1 s after the promotion.',
+  note: 'The client reads every 50 ms and has no timeout. The key changes 1 s after the promotion.',
 });
 
 const moveCount = 9;
 
 const moves = async (): Promise<Table> => ({
-  title: "From the key's change until the application writes",
+  title: 'Time from the key change until the application writes',
   rows: await withAndWithout(async (stage) => {
     await admitWorking(stage, { role: 'writer', way: 'proxy' });
     const delays: number[] = [];
     for (let move = 0; move < moveCount; move += 1) {
-      // Each key changes at another point between two health checks.
+      // Each key change happens at a different point in the health check interval.
       const loss = {
         heir: stage.standby(),
         lostMs: 9000,
@@ -126,16 +128,16 @@ const moves = async (): Promise<Table> => ({
     }
     return { 'median, in ms': median(delays), 'longest, in ms': largest(delays) };
   }),
-  note: `${moveCount} failovers, each after a silence of 10 s. The client connects again 50 ms after its connection ends.`,
+  note: `${moveCount} failovers, each after a 10 s outage. The client reconnects 50 ms after its connection closes.`,
 });
 
 const measurements = { busy, files, outage, moves };
 export const figureNames: readonly string[] = Object.keys(measurements);
 
-/** What faults cost a client of the proxy. Takes a little over three minutes of real time. */
+/** Measures the impact of faults on the proxy's clients. Takes a little over three minutes of real time. */
 export const figures = async (rows: readonly string[]): Promise<void> => {
   const chosen = Object.entries(measurements).filter(([name]) => rows.includes(name));
-  // The crowd of `files` would disturb the others, which mostly wait.
+  // The many clients in `files` would disturb the other measurements, which mostly wait.
   const crowded = rows.includes('files') ? [await files()] : [];
   const quiet = await Promise.all(chosen.flatMap(([name, measure]) => (name === 'files' ? [] : measure())));
   for (const table of [...crowded, ...quiet]) printTable(table.title, table.rows, [table.note]);

@@ -1,9 +1,10 @@
-// What the story did, and what its clients saw. Times are milliseconds since 1970. A node is known by its address.
+// The injected faults and what the clients observed. Times are in milliseconds since the epoch. Nodes are identified by
+// address.
 
-/** A direct client is the control: it shows what the servers and the machine do without a proxy. */
+/** A direct client is the control: it shows how the servers and the machine behave without a proxy. */
 export type Way = 'proxy' | 'direct';
 
-/** A visitor and a caller write once on each connection. The visitor then stays idle, and the caller connects anew. */
+/** Visitors and callers write once per connection. A visitor then stays idle, while a caller reconnects. */
 export type Role = 'writer' | 'reader' | 'subscriber' | 'blocker' | 'visitor' | 'caller';
 
 interface OfClient {
@@ -14,13 +15,13 @@ interface OfClient {
 
 export interface Connection extends OfClient {
   readonly openedAt: number;
-  /** Absent until a node has answered. */
+  /** Undefined until a node has responded. */
   node?: string;
-  /** Absent unless the other side ended the connection. */
+  /** Set only if the remote side closed the connection. */
   endedAt?: number;
 }
 
-/** An answer to a command, or a message to a subscriber. */
+/** A response to a command, or a message to a subscriber. */
 export interface Call extends OfClient {
   readonly at: number;
   readonly node: string;
@@ -34,34 +35,42 @@ export interface Span {
   readonly to: number;
 }
 
-/** A span in which something was true of a node. */
+/** A time span that applies to one node. */
 export interface NodeSpan extends Span {
   readonly node: string;
 }
 
-/** What a fault did to the datastore. At `to`, the primary answers, and key and name lead to it. */
+/**
+ * The effects of a fault on the datastore. At `to`, the primary is responding, and both the key and the DNS name point
+ * to it.
+ */
 export interface Fault extends Span {
-  /** The primary gave no answer, and no other primary was announced. */
+  /** The primary was not responding, and no other primary had been announced. */
   readonly silent?: NodeSpan;
-  /** Only if another Region was promoted in that silence. */
+  /** Set only if another Region was promoted during that time. */
   readonly promotedAt?: number;
-  /** The primary was replaced. `from` is the first sign that a proxy can see. From `to` on, no sign misleads. */
+  /**
+   * The primary was replaced. `from` is the first signal that a proxy can detect. After `to`, all signals are accurate.
+   */
   readonly replaced?: NodeSpan;
-  /** Only the name changed, and not the key. */
+  /** Only the DNS name changed, not the key. */
   readonly isOfAddress?: true;
-  /** The old primary became a replica while a proxy could still use it. */
+  /** The old primary became a replica while a proxy could still be using it. */
   readonly demoted?: NodeSpan;
-  /** A stale answer from DNS led from this node to a master with the same key. No proxy can tell which one is right. */
+  /**
+   * A stale DNS response pointed away from this node to a master with the same key. A proxy cannot tell which one is
+   * correct.
+   */
   readonly misled?: NodeSpan;
 }
 
-/** A fault, with what came on top of it. */
+/** A fault, plus any reloads and connection bursts during it. */
 export interface Episode extends Fault {
   readonly title: string;
-  /** The primary afterwards. */
+  /** The primary after the episode. */
   readonly primary: string;
   readonly reloadsAt: readonly number[];
-  /** The clients that no node had answered when the episode was over. */
+  /** The number of clients that had not received a response by the end of the episode. */
   readonly unanswered: number;
 }
 
@@ -70,6 +79,6 @@ export interface History {
   readonly episodes: readonly Episode[];
   readonly connections: readonly Connection[];
   readonly calls: readonly Call[];
-  /** The writes that the last primary holds. */
+  /** The writes that exist on the final primary. */
   readonly stored: ReadonlySet<string>;
 }

@@ -1,25 +1,31 @@
-// Judges the proxy by the story and by the direct clients. The proxy's own log is no evidence. Every function is pure.
+// Evaluates the proxy against the injected faults and the direct clients. The proxy's own log is not used as evidence.
+// Every function is pure.
 import type { Call, Connection, Episode, History, NodeSpan, Span } from './history.ts';
 
 export const limitsMs = {
-  /** How long a write may take to reach a replica. */
+  /** The time that a write may take to reach a replica. */
   lag: 1000,
-  /** From a change of key or role until the proxy has acted. */
+  /** The time that the proxy may take to react to a key or role change. */
   check: 2000,
-  /** From a change in DNS until the proxy has acted. HAProxy asks once a second, and then checks the address. */
+  /**
+   * The time that the proxy may take to react to a DNS change. HAProxy queries DNS once a second and then checks the
+   * address.
+   */
   address: 3000,
-  /** How much later than a direct client a client of the proxy may work again. */
+  /** How much longer than a direct client a proxied client may take to recover. */
   recovery: 4000,
-  /** With stale reads, the shortest silence that may end a connection: 6 s since the last answer to a check. */
+  /** With stale reads, the shortest outage that may close a connection: 6 s since the last health check response. */
   turn: 5500,
-  /** With stale reads, how long the primary must answer before it gets the connections back. */
+  /** With stale reads, how long the primary must be responding before connections return to it. */
   return: 2000,
-  /** With stale reads, the longest time without a read, unless the primary was also silent in the last `calm`. */
+  /**
+   * With stale reads, the longest time without a read, unless the primary was also unresponsive within the last `calm`.
+   */
   read: 8000,
   calm: 65_000,
-  /** How near to the start of a silence a connection must begin, to be caught in its handshake. */
+  /** How close to the start of an outage a connection must open to be caught in its handshake. */
   handshake: 1000,
-  /** How long such a connection may last: `timeout connect` in haproxy.cfg, and a moment. */
+  /** How long such a connection may last: `timeout connect` in haproxy.cfg, plus a margin. */
   stuck: 36_000,
 } as const;
 
@@ -32,9 +38,12 @@ export interface Violation {
 export interface Verdict {
   /** Oldest first. */
   readonly violations: readonly Violation[];
-  /** Lost writes that no proxy can save: the primary acknowledged them, or was replaced only a moment before. */
+  /**
+   * Lost writes that no proxy could prevent, because the node that acknowledged them was the primary or had only just
+   * been replaced.
+   */
   readonly unsavable: number;
-  /** The longest that a client of the proxy worked again after its direct twin. */
+  /** The longest time by which a proxied client recovered later than the matching direct client. */
   readonly slowestMs: number;
 }
 
@@ -46,19 +55,19 @@ export const judge = (history: History): Verdict => {
   const recoveries = episodes.flatMap((episode) => recoveriesAfter(episode, history));
   const allowedMs = limitsMs.recovery + (history.staleReads ? limitsMs.return : 0);
   const violations: Violation[] = [
-    ...savable.map(({ at, node }) => violation('lost-write', at, `${node} acknowledged a write that is lost`)),
+    ...savable.map(({ at, node }) => violation('lost-write', at, `${node} acknowledged a write that was lost`)),
     ...history.connections.flatMap((connection) => needlessEnd(connection, history)),
     ...recoveries
       .filter(({ laterMs }) => laterMs > allowedMs)
       .map(({ at, client }) =>
-        violation(isStuckAt({ at, client }, history) ? 'stuck' : 'late', at, `${client} did not work again in time`),
+        violation(isStuckAt({ at, client }, history) ? 'stuck' : 'late', at, `${client} did not recover in time`),
       ),
     ...episodes
       .filter(({ unanswered }) => unanswered > 0)
-      .map(({ to, unanswered }) => violation('late', to, `${unanswered} new connections got no answer`)),
+      .map(({ to, unanswered }) => violation('late', to, `${unanswered} new connections did not get a response`)),
     ...calls
       .filter((call) => call.error !== undefined && !isErrorDue(call, history))
-      .map(({ at, node, error }) => violation('error', at, `${node} answered ${error}`)),
+      .map(({ at, node, error }) => violation('error', at, `${node} returned ${error}`)),
     ...(history.staleReads ? episodes.flatMap((episode) => missingRead(episode, history)) : []),
   ];
   return {
@@ -72,20 +81,20 @@ const violation = (rule: Violation['rule'], at: number, what: string): Violation
 
 const isIn = (at: number, { from, to }: Span): boolean => at >= from && at <= to;
 
-/** The span, and the time that the proxy may take to act on its end. */
+/** Extends the span by the time that the proxy may take to react to its end. */
 const withGrace = (span: NodeSpan, { isOfAddress }: Episode): NodeSpan => ({
   ...span,
   to: span.to + (isOfAddress ? limitsMs.address : limitsMs.check),
 });
 
-/** A demoted primary handed over all its writes, so only a primary that stayed a master can lose one. */
+/** A demoted primary has replicated all its writes, so only a primary that remained a master can lose any. */
 const isUnsavable = ({ node, at }: Call, episode: Episode): boolean => {
   const { replaced, demoted, from } = episode;
   if (replaced?.node !== node || demoted) return false;
   return isIn(at, { from: from - limitsMs.lag, to: withGrace(replaced, episode).to });
 };
 
-/** With stale reads: from the earliest turn to a replica until the latest turn back. */
+/** With stale reads, returns the spans from the earliest possible switch to a replica until the latest switch back. */
 const staleSpansOf = ({ staleReads, episodes }: History): readonly Span[] =>
   episodes.flatMap(({ silent, replaced }) => {
     if (!staleReads || !silent || silent.to - silent.from < limitsMs.turn) return [];
@@ -93,9 +102,9 @@ const staleSpansOf = ({ staleReads, episodes }: History): readonly Span[] =>
   });
 
 /**
- * Whether the connection never got an answer, and began on a route that was about to end: as the primary went silent or
- * was replaced, or to a replica. HAProxy before 3.2 cannot end a connection in its handshake, except by a timeout. That
- * violation has its own name, so that it hides no other.
+ * Whether the connection never got a response and was opened on a route that was about to close: to a primary that was
+ * just failing or being replaced, or to a replica. Before version 3.2, HAProxy can only close a connection in its
+ * handshake through a timeout. This violation has its own name so that it does not mask others.
  */
 const isStuck = ({ node, openedAt, endedAt = Number.POSITIVE_INFINITY }: Connection, history: History): boolean => {
   if (node !== undefined || endedAt - openedAt > limitsMs.stuck) return false;
@@ -113,7 +122,7 @@ const isStuckAt = ({ at, client }: Pick<Recovery, 'at' | 'client'>, history: His
 const needlessEnd = (connection: Connection, history: History): readonly Violation[] => {
   const { way, client, role, node, endedAt } = connection;
   if (way === 'direct' || endedAt === undefined) return [];
-  // A connection that no node has answered may have been on its way to any node.
+  // A connection that never got a response could have been headed to any node.
   const covers = (span: NodeSpan): boolean => (node ?? span.node) === span.node && isIn(endedAt, span);
   const isReplaced = (episode: Episode): boolean =>
     [episode.replaced, episode.misled].some((span) => span && covers(withGrace(span, episode)));
@@ -127,10 +136,12 @@ const needlessEnd = (connection: Connection, history: History): readonly Violati
     staleSpansOf(history).some((span) => isIn(endedAt, span)) ||
     history.connections.some(endedAlike);
   const rule = isStuck(connection, history) ? 'stuck' : 'needless-end';
-  return hasReason ? [] : [violation(rule, endedAt, `the connection of ${client} to ${node ?? 'no node'} ended`)];
+  return hasReason ? [] : [violation(rule, endedAt, `the connection of ${client} to ${node ?? 'no node'} was closed`)];
 };
 
-/** A node may refuse a command until the next check shows it as a replica, or while it serves stale reads. */
+/**
+ * A node may reject a command until the next health check detects that it is a replica, or while it serves stale reads.
+ */
 const isErrorDue = ({ node, at, error }: Call, history: History): boolean =>
   history.episodes.some(
     ({ demoted }) => demoted?.node === node && isIn(at, { from: demoted.from, to: demoted.to + limitsMs.check }),
@@ -140,13 +151,14 @@ const isErrorDue = ({ node, at, error }: Call, history: History): boolean =>
 interface Recovery {
   readonly client: string;
   readonly at: number;
-  /** Infinite if the client did not work before the next episode. */
+  /** Infinite if the client did not recover before the next episode. */
   readonly laterMs: number;
 }
 
 /**
- * For each lasting client of the proxy: how much later than a direct client the primary answered it. A client that must
- * connect during a burst queues for its handshake, and no direct client does. So its time counts from the burst's end.
+ * Returns, for each long-lived proxied client, how much later than a direct client it got a response from the primary.
+ * A client that has to connect during a burst queues for its handshake, unlike a direct client, so its time is measured
+ * from the end of the burst.
  */
 const recoveriesAfter = ({ from: began, to, primary }: Episode, history: History): readonly Recovery[] => {
   const { episodes, connections, calls } = history;
@@ -162,7 +174,7 @@ const recoveriesAfter = ({ from: began, to, primary }: Episode, history: History
   });
 };
 
-/** A process that starts in the outage must see the silence for itself, so a reload starts the count again. */
+/** A process that starts during the outage has to detect the outage itself, so a reload restarts the timer. */
 const missingRead = (
   { silent, promotedAt, reloadsAt }: Episode,
   { episodes, calls }: History,
@@ -176,8 +188,8 @@ const missingRead = (
   const due = reloadsAt.reduce((by, at) => (at < by ? at + limitsMs.read : by), silent.from + limitsMs.read);
   const isStaleRead = ({ way, role, node, at, error }: Call): boolean =>
     way === 'proxy' && role === 'reader' && node !== silent.node && !error && isIn(at, { from: silent.from, to: due });
-  // Reads wait between a promotion and its key.
+  // Reads wait between a promotion and the key change.
   return due > (promotedAt ?? silent.to) || calls.some(isStaleRead)
     ? []
-    : [violation('no-read', due, 'no replica answered a read')];
+    : [violation('no-read', due, 'no replica served a read')];
 };

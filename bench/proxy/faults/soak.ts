@@ -20,7 +20,7 @@ interface Line {
 
 const cast: readonly Role[] = ['writer', 'writer', 'reader', 'subscriber', 'blocker', 'caller'];
 
-/** Plays the seed's faults in real time, and prints the verdict. Returns whether the proxy did what its manual says. */
+/** Injects the seed's faults in real time and prints the verdict. Returns whether the proxy behaved as documented. */
 export const soak = (settings: Soak): Promise<boolean> =>
   onStage(settings, async (stage) => {
     const { seed, minutes, staleReads } = settings;
@@ -43,21 +43,21 @@ export const soak = (settings: Soak): Promise<boolean> =>
     return verdict.violations.every(isStatedLimit);
   });
 
-/** docs/proxy.md states that HAProxy before 3.2 cannot end a connection in its handshake. */
+/** docs/proxy.md states that HAProxy before 3.2 cannot close a connection during its handshake. */
 const isStatedLimit = ({ rule }: Violation): boolean =>
   rule === 'stuck' && haproxyVersion().localeCompare('3.2', 'en', { numeric: true }) < 0;
 
 const conclusionOf = ({ violations }: Verdict): string => {
-  if (violations.length === 0) return 'The proxy broke no rule.';
+  if (violations.length === 0) return 'The proxy did not violate any rules.';
   return violations.every(isStatedLimit)
-    ? 'The proxy broke only the rule "stuck", which HAProxy before 3.2 cannot keep.'
-    : 'THE PROXY BROKE A RULE: see the timelines above.';
+    ? 'The proxy only violated the "stuck" rule, which HAProxy before 3.2 cannot meet.'
+    : 'THE PROXY VIOLATED A RULE: see the timelines above.';
 };
 
-/** What HAProxy says at each start and each stop. */
+/** The routine messages that HAProxy logs when it starts and stops. */
 const routine = /IP from 0\.0\.0\.0|READY|stopped \(cumulated|haproxy version is|path to executable|Loading success/;
 
-/** The proxy's lines, each with the time of its arrival. */
+/** Collects the proxy's log lines with their arrival times. */
 const followLog = ({ proxy }: Stage): readonly Line[] => {
   const lines: Line[] = [];
   let read = 0;
@@ -78,7 +78,7 @@ interface Evidence {
   readonly startedAt: number;
 }
 
-/** One timeline, with the first violation of each rule, the story, and the proxy's log. */
+/** Prints one timeline with the first violation of each rule, the injected faults and the proxy's log. */
 const printViolations = (episode: Episode, { episodes, verdict, log, startedAt }: Evidence): void => {
   const index = episodes.indexOf(episode);
   const isDuring = ({ at }: { readonly at: number }): boolean =>
@@ -99,12 +99,12 @@ const firstOf = (violations: readonly Violation[]): readonly Line[] =>
   });
 
 const storyOf = ({ silent, replaced, demoted, misled, reloadsAt, to, primary }: Episode): readonly Line[] => [
-  ...(silent ? [{ at: silent.from, text: `${silent.node} goes silent` }] : []),
+  ...(silent ? [{ at: silent.from, text: `${silent.node} stops responding` }] : []),
   ...(replaced ? [{ at: replaced.from, text: `${replaced.node} is replaced` }] : []),
   ...(demoted ? [{ at: demoted.from, text: `${demoted.node} becomes a replica` }] : []),
-  ...(misled ? [{ at: misled.from, text: 'DNS gives the old address again' }] : []),
+  ...(misled ? [{ at: misled.from, text: 'DNS returns the old address again' }] : []),
   ...reloadsAt.map((at) => ({ at, text: 'the proxy is reloaded' })),
-  { at: to, text: `the fault is over, and the primary is ${primary}` },
+  { at: to, text: `the fault has cleared, and the primary is ${primary}` },
 ];
 
 const printSummary = (settings: Soak, { history, verdict }: { history: History; verdict: Verdict }): void => {
@@ -113,25 +113,25 @@ const printSummary = (settings: Soak, { history, verdict }: { history: History; 
   const broken = (name: Violation['rule']): number => verdict.violations.filter(({ rule }) => rule === name).length;
   const counts = {
     episodes: episodes.length,
-    'changes of the primary node': episodes.filter(({ replaced }) => replaced).length,
+    'primary node changes': episodes.filter(({ replaced }) => replaced).length,
     reloads: episodes.flatMap(({ reloadsAt }) => reloadsAt).length,
     'acknowledged writes': calls.filter(({ way, write }) => way === 'proxy' && write).length,
-    '  lost, where no proxy can save them': verdict.unsavable,
+    '  lost unavoidably': verdict.unsavable,
     '  lost by the proxy': broken('lost-write'),
     connections: proxied.length,
     '  ended': proxied.filter(({ endedAt }) => endedAt).length,
     '  ended without a reason': broken('needless-end'),
     'errors without a reason': broken('error'),
-    'clients that worked again too late': broken('late'),
-    'ends and delays of a connection stuck in its handshake': broken('stuck'),
+    'clients that recovered too late': broken('late'),
+    'closes and delays caused by a stuck handshake': broken('stuck'),
     'longest delay behind a direct client, in ms': verdict.slowestMs,
-    ...(settings.staleReads && { 'outages without a read in time': broken('no-read') }),
+    ...(settings.staleReads && { 'outages without a timely read': broken('no-read') }),
   };
   printTable(
     `Seed ${settings.seed} for ${settings.minutes} min, HAProxy ${haproxyVersion()}, ${settings.staleReads ? 'with' : 'without'} PROXY_STALE_READS`,
     Object.entries(counts).map(([what, count]) => ({ 'through the proxy': what, count })),
     [
-      `No proxy can save a write that was not yet replicated, or that a replaced master takes before the proxy can know.\nThe judge allows ${secondsOf(limitsMs.check)} after the key's change, and ${secondsOf(limitsMs.address)} after the last stale answer from DNS.`,
+      `No proxy can save a write that was not yet replicated, or that a replaced master accepts before the change is detectable.\nThe judge allows ${secondsOf(limitsMs.check)} after the key changes, and ${secondsOf(limitsMs.address)} after the last stale DNS response.`,
       conclusionOf(verdict),
     ],
   );

@@ -25,7 +25,7 @@ interface Settings {
   readonly maxFiles?: number;
 }
 
-/** Plays on a new stage, whose proxy has these settings. Leaves nothing running. */
+/** Runs `play` on a new stage whose proxy has these settings, and cleans up afterwards. */
 export const onStage = async <Result>(settings: Settings, play: (stage: Stage) => Promise<Result>): Promise<Result> => {
   const cleanup = new Cleanup();
   try {
@@ -57,20 +57,23 @@ export const onStage = async <Result>(settings: Settings, play: (stage: Stage) =
 
 interface Parts {
   readonly nodes: readonly [Node, ...Node[]];
-  /** What DNS answers. */
+  /** The DNS records. */
   readonly names: Map<string, string>;
   readonly ca: string;
   readonly proxy: RunningProxy;
 }
 
-/** Three Regions of two nodes each, with TLS, a login and replication. The stage does what ElastiCache would do. */
+/**
+ * Three Regions with two nodes each, using TLS, authentication and replication. The stage performs ElastiCache's
+ * actions.
+ */
 export class Stage {
   readonly connections: Connection[] = [];
   readonly calls: Call[] = [];
   readonly nodes: readonly Node[];
   readonly proxy: RunningProxy;
   clients: readonly Client[] = [];
-  /** The only node whose writes count. */
+  /** The only node whose writes are kept. */
   primary: Node;
   readonly #names: Map<string, string>;
   readonly #tls: Route['tls'];
@@ -84,23 +87,26 @@ export class Stage {
     this.#tls = { secureContext: createSecureContext({ ca }), servername: hostOf('direct') };
   }
 
-  /** The node of another Region that the Region's name leads to. A choice of 0 or 1 picks the Region. */
+  /** Returns the node that another Region's DNS name points to. `choice` (0 or 1) selects the Region. */
   standby(choice = 0): Node {
     const named = this.nodes.filter(({ region, ip }) => this.#names.get(hostOf(region)) === ip);
     return named.filter(({ region }) => region !== this.primary.region)[choice] ?? this.primary;
   }
 
-  /** The other node of the same Region. */
+  /** Returns the other node in the same Region. */
   twinOf(node: Node): Node {
     return this.nodes.find((each) => each !== node && each.region === node.region) ?? node;
   }
 
-  /** Lets the name of the node's Region lead to the node. */
+  /** Points the DNS name of the node's Region to the node. */
   name(node: Node): void {
     this.#names.set(hostOf(node.region), node.ip);
   }
 
-  /** Makes the node a master. All other nodes follow, except for the old primary. Direct clients are told at once. */
+  /**
+   * Makes the node a master. All other nodes except the old primary replicate from it. Direct clients reconnect
+   * immediately.
+   */
   async promote(heir: Node): Promise<void> {
     const followers = this.nodes.filter((node) => node !== this.primary);
     await heir.control.replicaof('NO', 'ONE');
@@ -109,7 +115,7 @@ export class Stage {
     await follow(heir, followers);
   }
 
-  /** Writes the key that names the primary. Returns the time just before. */
+  /** Writes the key that identifies the primary. Returns the time just before the write. */
   async announce(): Promise<number> {
     const at = Date.now();
     this.#counter += 1;
@@ -118,12 +124,12 @@ export class Stage {
     return at;
   }
 
-  /** Resolves once every other node replicates from the primary. */
+  /** Resolves once every other node is replicating from the primary. */
   heal(): Promise<void> {
     return follow(this.primary, this.nodes);
   }
 
-  /** Starts clients that are all alike. */
+  /** Starts `count` identical clients. */
   admit(spec: ClientSpec, count = 1): readonly Client[] {
     const route = (): Route =>
       spec.way === 'proxy'
@@ -140,7 +146,7 @@ export class Stage {
   }
 }
 
-/** Waits until the condition holds, or for this long. Returns whether it holds. */
+/** Waits up to `ms` for the condition. Returns whether it was met. */
 export const within = (ms: number, holds: () => boolean | Promise<boolean>): Promise<boolean> => {
   const deadline = Date.now() + ms;
   return until(holds, { isOver: () => Date.now() > deadline, everyMs: 50 });
@@ -149,7 +155,7 @@ export const within = (ms: number, holds: () => boolean | Promise<boolean>): Pro
 const startNodes = async (servers: Servers): Promise<Parts['nodes']> => {
   const port = await freePort();
   const start = async (index: number): Promise<Node> => {
-    // The port is known to be free only on 127.0.0.1, so two benches need different addresses.
+    // The port is only known to be free on 127.0.0.1, so concurrent benchmarks need different addresses.
     const server = await servers.start({ ip: `127.${1 + (process.pid % 250)}.0.${index + 1}`, port, tls: true });
     const rights = [`~${redisKeys.primary}`, '+get', '+info'];
     await server.control.acl('SETUSER', proxyLogin.CACHE_USER, 'on', `>${proxyLogin.CACHE_PASSWORD}`, ...rights);
@@ -163,5 +169,5 @@ const follow = async (primary: Node, nodes: readonly Node[]): Promise<void> => {
   await Promise.all(replicas.map(({ control }) => control.replicaof(primary.ip, primary.port)));
   for (const { control, ip } of replicas)
     if (!(await within(30_000, async () => (await control.info('replication')).includes('master_link_status:up'))))
-      throw new SandboxError(`the node ${ip} does not replicate from ${primary.ip}`);
+      throw new SandboxError(`the node ${ip} is not replicating from ${primary.ip}`);
 };

@@ -6,17 +6,20 @@ import { type Stage, within } from './stage.ts';
 
 type Random = () => number;
 
-/** A fault whose chances are all drawn. `ms` is about how long it lasts. */
+/** A fault whose random parameters have all been chosen. `ms` is its approximate duration. */
 interface Drawn {
   readonly title: string;
   readonly ms: number;
   readonly play: (stage: Stage) => Promise<Played>;
 }
 
-/** How long an episode waits for its clients. Longer than the judge does. */
+/** How long an episode waits for its clients. This is longer than the judge allows. */
 const PATIENCE_MS = 15_000;
 
-/** Draws one fault, with reloads and a burst on top, and plays it. Resolves once the datastore is whole again. */
+/**
+ * Injects one random fault, with optional reloads and a connection burst. Resolves once the datastore has fully
+ * recovered.
+ */
 export const playEpisode = async (stage: Stage, random: Random): Promise<Episode> => {
   const { title, ms, play } = (faults[between(random, 0, faults.length - 1)] ?? nothing)(random);
   const soon = (): number => between(random, 0, ms + 1000);
@@ -45,7 +48,9 @@ export const playEpisode = async (stage: Stage, random: Random): Promise<Episode
   return { ...fault, title: [title, ...extras].join('; '), primary: stage.primary.ip, reloadsAt, unanswered };
 };
 
-/** Waits until the primary has answered each client. Only now do subscribers and blockers get something to hear. */
+/**
+ * Waits until the primary has responded to every client. Subscribers and blockers are only sent data during this wait.
+ */
 export const untilWorking = (
   { primary }: Stage,
   { clients, since }: { clients: readonly Client[]; since: number },
@@ -64,7 +69,7 @@ export const secondsOf = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 const between = (random: Random, least: number, most: number): number =>
   least + Math.floor(random() * (most - least + 1));
 
-/** From 1 to 30 s. Half are shorter than 8 s, where the proxy's thresholds lie. */
+/** Returns 1 to 30 s. Half of the values are under 8 s, the range that contains the proxy's thresholds. */
 const silenceMs = (random: Random): number => Math.round(1000 + 29_000 * random() ** 2);
 
 const nothing = (): Drawn => ({
@@ -88,7 +93,7 @@ const stallOfReplica = (random: Random): Drawn => {
 const switchover = (random: Random): Drawn => {
   const [unannouncedMs, choice] = [between(random, 0, 3000), between(random, 0, 1)];
   const play: Drawn['play'] = (stage) => switchOver(stage, { heir: stage.standby(choice), unannouncedMs });
-  return { title: `a switchover, whose key comes after ${secondsOf(unannouncedMs)}`, ms: unannouncedMs, play };
+  return { title: `a switchover, with the key changed after ${secondsOf(unannouncedMs)}`, ms: unannouncedMs, play };
 };
 
 const failover = (random: Random): Drawn => {
@@ -96,7 +101,7 @@ const failover = (random: Random): Drawn => {
   const [unannouncedMs, awayMs] = [between(random, 0, 2000), between(random, 0, 8000)];
   const times = [lostMs, unannouncedMs, awayMs].map(secondsOf);
   return {
-    title: `a failover after ${times[0]}, whose key comes ${times[1]} later, and the old primary ${times[2]} after that`,
+    title: `a failover after ${times[0]}, with the key changed ${times[1]} later and the old primary back ${times[2]} after that`,
     ms: lostMs + unannouncedMs + awayMs,
     play: (stage) => failOver(stage, { heir: stage.standby(choice), lostMs, unannouncedMs, awayMs }),
   };
@@ -114,7 +119,7 @@ const newAddress = (random: Random): Drawn => {
   };
 };
 
-/** A fault that stands here twice comes twice as often. */
+/** A fault that is listed twice occurs twice as often. */
 const faults: readonly ((random: Random) => Drawn)[] = [
   nothing,
   stallOfPrimary,

@@ -5,28 +5,28 @@ import { createInterface } from 'node:readline';
 import { root } from '../../clients/toolchain.ts';
 import type { Framework } from './catalogue.ts';
 
-/** What the applications and the proxy printed in the last run. */
+/** The output of the applications and the proxy from the last run. */
 export const logFolder = path.join(root, '.sandbox/clients/frameworks/logs');
 
-/** How an application reaches the cache. */
+/** An application's route to the cache. */
 export interface Route {
   readonly way: 'name' | 'proxy';
   readonly url: string;
-  /** Each application has its own. */
+  /** Each application has its own database. */
   readonly database: number;
 }
 
-/** As with systemd's `Restart=always` and `RestartSec=1`. */
+/** Matches systemd's `Restart=always` with `RestartSec=1`. */
 const restartDelayMs = 1000;
 
 /**
- * The processes of one framework, under a supervisor that restarts each after any exit. They print
- * `acknowledged write-7`, and a worker `finished write-7`.
+ * One framework's processes, under a supervisor that restarts them whenever they exit. They print
+ * `acknowledged write-7`, and workers print `finished write-7`.
  */
 export class Application {
   readonly framework: Framework;
   readonly route: Route;
-  /** The time of each write's acknowledgement. */
+  /** The time at which each write was acknowledged. */
   readonly acknowledged = new Map<string, number>();
   /** The time at which each job first finished. */
   readonly finished = new Map<string, number>();
@@ -43,20 +43,20 @@ export class Application {
     for (const command of framework.commands) this.#supervise(command);
   }
 
-  /** Whether it wrote, or as a queue finished a job, in the last three seconds. */
+  /** Whether the application made a write (or, for a queue, finished a job) in the last three seconds. */
   get isWorking(): boolean {
     const results = this.framework.kind === 'queue' ? this.finished : this.acknowledged;
     return Math.max(...results.values()) > Date.now() - 3000;
   }
 
-  /** The writes that were acknowledged since the last call. */
+  /** Returns the writes that were acknowledged since the last call. */
   takeWrites(): readonly string[] {
     const writes = [...this.acknowledged.keys()].slice(this.#taken);
     this.#taken += writes.length;
     return writes;
   }
 
-  /** The status, or the signal, of each exit since the last call. */
+  /** Returns the status or signal of each exit since the last call. */
   takeExits(): readonly string[] {
     return this.#exits.splice(0);
   }
@@ -69,7 +69,7 @@ export class Application {
   #supervise(command: readonly string[]): void {
     if (this.#isStopped) return;
     const [program = '', ...args] = command;
-    // Linux shares the processor between sessions. In one session, all applications together would get one share.
+    // Linux divides CPU time between sessions. In a single session, all the applications would have to split one share.
     const child = spawn(program, args, { env: environmentFor(this.route), detached: true });
     this.#running.add(child);
     for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', (line) => this.#note(line));

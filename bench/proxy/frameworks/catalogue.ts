@@ -7,11 +7,11 @@ import { apps, go, java, makeTrustStore, node, php, python, ruby } from './toolc
 export interface Framework {
   readonly name: string;
   readonly version: string;
-  /** A cache stores its writes, and a queue runs them as jobs. A broadcast counts once it arrives, and is not stored. */
+  /** A cache stores its writes, and a queue runs them as jobs. A broadcast counts when it arrives and is not stored. */
   readonly kind: 'cache' | 'queue' | 'broadcast';
-  /** Runs once, in the folder that has ca.pem. */
+  /** Runs once, in the folder that contains ca.pem. */
   readonly setUp?: readonly string[];
-  /** One for each process. */
+  /** One command per process. */
   readonly commands: readonly (readonly string[])[];
 }
 
@@ -19,7 +19,7 @@ interface Recipe extends Pick<Framework, 'kind' | 'setUp'> {
   readonly toolchain: Toolchain;
   /** The package whose version the table shows. @default the row's name */
   readonly library?: string;
-  /** For each process, what follows the toolchain's command. */
+  /** The arguments to append to the toolchain's command, for each process. */
   readonly processes: readonly (readonly string[])[];
 }
 
@@ -57,10 +57,10 @@ const recipes: Readonly<Record<string, Recipe>> = {
   },
 };
 
-/** What `--rows` may name. */
+/** The names that `--rows` accepts. */
 export const frameworkNames: readonly string[] = Object.keys(recipes);
 
-/** Installs the frameworks that `--rows` names. Prints a sentence for each language that is left out. */
+/** Installs the frameworks that `--rows` selects. Prints a message for each skipped language. */
 export const installFrameworks = async (rows?: readonly string[]): Promise<readonly Framework[]> => {
   const installed: Framework[] = [];
   for (const [toolchain, wanted] of Map.groupBy(chosen(recipes, rows), ([, recipe]) => recipe.toolchain)) {

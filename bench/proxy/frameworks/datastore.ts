@@ -6,7 +6,7 @@ import { SandboxError } from '../../../sandbox/world/options.ts';
 import { Servers } from '../../production/servers.ts';
 import { type Member, port, startMember } from './member.ts';
 
-/** The name that follows the primary. */
+/** The DNS name that points to the current primary. */
 export const primaryName = 'primary.bench.cache.amazonaws.com';
 
 const eastPlace = { region: 'us-east-1', host: 'east.bench.cache.amazonaws.com', ip: '127.0.1.1' };
@@ -17,11 +17,11 @@ export interface Datastore {
   readonly west: Member;
   readonly ca: string;
   readonly nameserver: string;
-  /** Changes key and name. Returns the time just before. */
+  /** Updates the key and the DNS name. Returns the time just before the update. */
   readonly announce: (primary: Member) => Promise<number>;
 }
 
-/** Starts DNS and two members, with the primary in the east. They end with the namespace. */
+/** Starts DNS and two members, with `east` as the primary. They stop when the namespace is destroyed. */
 export const startDatastore = async (): Promise<Datastore> => {
   const names = new Map([eastPlace, westPlace].map(({ host, ip }) => [host, ip]));
   const dns = await startDns({ port: 53, zones: () => [], names: () => names });
@@ -41,12 +41,12 @@ export const startDatastore = async (): Promise<Datastore> => {
   return { east, west, announce, ca: servers.certificate.ca, nameserver: `${dns.host}:${dns.port}` };
 };
 
-/** Resolves once the member replicates from this primary. */
+/** Resolves once the member is replicating from this primary. */
 export const demote = async ({ control, region }: Member, primary: Member): Promise<void> => {
   await control.replicaof(primary.ip, port);
   const deadline = Date.now() + 20_000;
   while (!(await control.info('replication')).includes('master_link_status:up')) {
-    if (Date.now() > deadline) throw new SandboxError(`${region} does not replicate from ${primary.region}`);
+    if (Date.now() > deadline) throw new SandboxError(`${region} is not replicating from ${primary.region}`);
     await wait(50);
   }
 };

@@ -3,14 +3,12 @@ import type { Row } from '../../table.ts';
 import type { Application } from './application.ts';
 import type { Act } from './story.ts';
 
-/** What the columns mean. */
-export const legend = `"write" and "job" are the seconds until a write is acknowledged, and a new job is finished, on the current primary.
-An acknowledged write is lost if that primary does not hold it, and no worker finished it. "to untold" counts those that
-the old primary took after the key's change. "to lag" counts those that were not replicated before. A waiting job is
-stored, but not finished. A broadcast counts as a write when it arrives. Nothing stores it, so its losses are not counted.
-"exits" has the status of each process that ended. The bench restarts such a process after a second.`;
+/** Explains the columns. */
+export const legend = `"write" and "job" are the seconds until a write is acknowledged and a new job is finished on the current primary.
+An acknowledged write is lost if that primary does not have it and no worker finished it. "to old primary" counts those that the old primary accepted after the key changed. "to lag" counts earlier ones that were not replicated. A waiting job is stored but not finished. A broadcast counts as a write when it arrives. Nothing stores it, so its losses are not counted.
+"exits" lists the status of each process that exited. The benchmark restarts it after a second.`;
 
-/** The row of one application. It counts the writes that were acknowledged since the application's last row. */
+/** Builds one application's row, counting the writes that were acknowledged since its previous row. */
 export const judge = async (application: Application, act: Act): Promise<Row> => {
   const { framework, route, acknowledged, finished } = application;
   const secondsUntil = (times: ReadonlyMap<string, number>): string => {
@@ -26,12 +24,12 @@ export const judge = async (application: Application, act: Act): Promise<Row> =>
     write: secondsUntil(acknowledged),
     job: framework.kind === 'queue' ? secondsUntil(finished) : '',
     exits: exitsOf(application),
-    'in the end': application.isWorking ? 'works' : 'broken',
+    'at the end': application.isWorking ? 'works' : 'broken',
     ...(framework.kind !== 'broadcast' && (await lossesOf(application, act))),
   };
 };
 
-/** Such as `status 0, status 1 (3 times)`. */
+/** For example, `status 0, status 1 (3 times)`. */
 const exitsOf = (application: Application): string =>
   [...Map.groupBy(application.takeExits(), (status) => status)]
     .map(([status, { length }]) => `status ${status}${length > 1 ? ` (${length} times)` : ''}`)
@@ -49,7 +47,7 @@ const lossesOf = async (application: Application, { primary, untold, turnedAt }:
   const toUntold = neverArrived.filter((write) => untold && untold.receivedAt(database, write) >= turnedAt).length;
   return {
     lost: `${lost.length} of ${writes.length}`,
-    ...(untold && { 'to untold': toUntold, 'to lag': neverArrived.length - toUntold }),
+    ...(untold && { 'to old primary': toUntold, 'to lag': neverArrived.length - toUntold }),
     'waiting jobs': application.framework.kind === 'queue' ? unfinished.length - lost.length : '',
   };
 };

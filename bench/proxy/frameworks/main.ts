@@ -1,4 +1,5 @@
-// The first process of the namespace. Its argument lists the frameworks as JSON. All that it starts ends with it.
+// The namespace's init process. Its argument is a JSON list of frameworks. Everything that it starts is killed when it
+// exits.
 import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -14,10 +15,10 @@ import { judge, legend } from './judge.ts';
 import { password, port } from './member.ts';
 import { type Act, playBusyPrimary, playFailover, playOutage, playSwitchover } from './story.ts';
 
-const simulated = `Each application gets a REDIS_URL, and writes up to five times a second, RQ once. All have default settings, but
+const simulated = `Each application gets a REDIS_URL and writes up to five times a second (RQ once). All use default settings, but
 socket.io-warn runs with Node's --unhandled-rejections=warn. The servers, TLS, the password, replication, HAProxy and the
-dropped packets are real. AWS and the workflow are simulated: the bench itself changes roles, key and name. Loopback has
-almost no replication lag. The name changes at once, with a TTL of 5 s. The certificate covers that name, which
+dropped packets are real. AWS and the workflow are simulated: the benchmark changes the roles, key and name. Loopback has
+almost no replication lag. The name changes immediately, with a TTL of 5 s. The certificate covers that name, which
 ElastiCache's does not.`;
 
 const measure = async (frameworks: readonly Framework[]): Promise<void> => {
@@ -57,18 +58,18 @@ const untilWorking = async (applications: readonly Application[]): Promise<void>
     while (!application.isWorking) {
       if (application.takeExits().length > 0 || Date.now() > deadline)
         throw new SandboxError(
-          `${application.framework.name} did not start by ${application.route.way}: see ${logFolder}`,
+          `${application.framework.name} did not start via ${application.route.way}: see ${logFolder}`,
         );
       await wait(100);
     }
-  // Workers first catch up with the jobs that came while they started.
+  // Let the workers catch up on the jobs that were queued during startup.
   await wait(5000);
 };
 
 const report = async (act: Act, applications: readonly Application[]): Promise<void> => {
   appendFileSync(path.join(logFolder, 'story.log'), `${new Date(act.turnedAt).toISOString()} ${act.title}: second 0\n`);
   const rows = await Promise.all(applications.map((application) => judge(application, act)));
-  printTable(`${act.title}, with unchanged applications`, rows, [act.about]);
+  printTable(`${act.title}, with unmodified applications`, rows, [act.about]);
 };
 
 try {

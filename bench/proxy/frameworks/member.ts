@@ -10,23 +10,26 @@ interface Place {
   readonly ip: string;
 }
 
-/** A real server with TLS and a password, which tells what became of the applications' writes. */
+/** A real server with TLS and a password that tracks what happened to the applications' writes. */
 export interface Member extends Place {
-  /** Answers also while the member is silent. */
+  /** Responds even while the member's packets are being dropped. */
   readonly control: Redis;
-  /** SIGSTOP makes it busy: its host still accepts connections and data. */
+  /** SIGSTOP simulates a busy server: its host still accepts connections and data. */
   readonly signal: (name: NodeJS.Signals) => void;
-  /** When it last executed a command with this write, from a client or from its primary. 0 if it never did. */
+  /**
+   * Returns the last time that the member executed a command containing this write, from a client or from its primary,
+   * or 0 if it never did.
+   */
   readonly receivedAt: (database: number, write: string) => number;
-  /** The writes that it holds now, as values or as jobs. */
+  /** Returns the writes that the member currently stores, as values or as jobs. */
   readonly stored: (database: number) => Promise<ReadonlySet<string>>;
 }
 
-/** Resolves once the server answers. */
+/** Resolves once the server responds. */
 export const startMember = async (servers: Servers, place: Place): Promise<Member> => {
   const { control, signal } = await servers.start({ ip: place.ip, port, tls: true });
   await control.call('ACL', 'SETUSER', 'default', 'on', `>${password}`, '~*', '&*', '+@all');
-  // A finished job may leave nothing behind that tells which member had it.
+  // A finished job may leave no trace of which member had it.
   const received = new Map<string, number>();
   const monitor = await control.monitor();
   monitor.on('monitor', (seconds: string, args: readonly string[], _source: string, database: string) => {
@@ -43,7 +46,7 @@ export const startMember = async (servers: Servers, place: Place): Promise<Membe
 
 const writesIn = (values: unknown): readonly string[] => String(values).match(/write-\d+/g) ?? [];
 
-/** A script, so that no job moves between two keys while they are read. */
+/** Uses a script so that jobs cannot move between keys during the read. */
 const readValues = `
 redis.call('SELECT', ARGV[1])
 local readers = { string = { 'GET' }, hash = { 'HVALS' }, list = { 'LRANGE', 0, -1 }, zset = { 'ZRANGE', 0, -1 } }

@@ -8,13 +8,13 @@ import { onSignals } from '../../../sandbox/commands/on-signals.ts';
 import { startWatchdog } from '../../../sandbox/redis/server.ts';
 import { run } from '../../clients/toolchain.ts';
 
-/** When the first process of a PID namespace ends, the kernel ends all others. */
+/** When the first process in a PID namespace exits, the kernel kills all the others. */
 const namespaces = ['--map-root-user', '--net', '--mount', '--pid', '--mount-proc', '--fork', '--kill-child'];
 
-/** Only the namespace has this chain. So no rule can reach the machine's own firewall. */
+/** This chain only exists in the namespace, so a rule can never affect the host's firewall. */
 const chain = 'ip gdf_bench arriving';
 
-/** Names come from DNS, because some clients read the hosts file only once. */
+/** Names are resolved through DNS, because some clients only read the hosts file once. */
 const setUp = `
 cover() { echo "$2" > "$1"; mount --no-mtab --bind "$1" "/etc/$1"; }
 cover hosts "127.0.0.1 localhost $(uname -n)"
@@ -26,8 +26,8 @@ exec "$@"
 `;
 
 /**
- * Runs a command in a temporary folder, with a network that has only loopback. Needs no root. Returns why the command
- * failed, or undefined. No process of it outlives this one.
+ * Runs a command in a temporary folder with a loopback-only network. Does not require root. Returns the reason for a
+ * failure, or undefined. None of its processes outlive this one.
  */
 export const runIsolated = async (command: readonly string[]): Promise<string | undefined> => {
   const cwd = mkdtempSync(path.join(tmpdir(), 'gdf-'));
@@ -35,7 +35,7 @@ export const runIsolated = async (command: readonly string[]): Promise<string | 
   const stopListening = onSignals(watchdog.strike);
   const child = spawn('unshare', [...namespaces, 'sh', '-ec', setUp, 'sh', ...command], {
     cwd,
-    // An ordinary user's PATH may lack nft and ip.
+    // A regular user's PATH may not include nft and ip.
     env: { ...process.env, TMPDIR: cwd, PATH: `${process.env.PATH}:/usr/sbin:/sbin` },
     stdio: ['ignore', 'inherit', 'pipe'],
     detached: true,
@@ -43,7 +43,7 @@ export const runIsolated = async (command: readonly string[]): Promise<string | 
   if (child.pid) watchdog.guard([child.pid]);
   try {
     const [[status, signal], complaint] = await Promise.all([once(child, 'exit'), text(child.stderr)]);
-    return status === 0 ? undefined : complaint.trim() || `it ended with ${signal ?? status}`;
+    return status === 0 ? undefined : complaint.trim() || `it exited with ${signal ?? status}`;
   } catch (error) {
     if (Object(error).code !== 'ENOENT') throw error;
     return 'unshare is not on the PATH';
@@ -53,12 +53,12 @@ export const runIsolated = async (command: readonly string[]): Promise<string | 
   }
 };
 
-/** Drops every packet from and to this address. Works only under `runIsolated`. */
+/** Drops all packets to and from this address. Only works under `runIsolated`. */
 export const silence = async (ip: string): Promise<void> => {
   await run(['nft', `add rule ${chain} ip saddr ${ip} drop; add rule ${chain} ip daddr ${ip} drop`]);
 };
 
-/** Lets all packets pass again. */
+/** Stops dropping packets. */
 export const endSilence = async (): Promise<void> => {
   await run(['nft', `flush chain ${chain}`]);
 };

@@ -16,42 +16,42 @@ const seconds = {
   watched: 20,
 };
 
-/** One part of the story, after it was played. */
+/** A completed phase of the scenario. */
 export interface Act {
   readonly title: string;
   readonly about: string;
-  /** From this moment, an application could write again. */
+  /** The time from which an application could write again. */
   readonly turnedAt: number;
   readonly primary: Member;
-  /** An old primary that took writes after `turnedAt`, if a client sent any. */
+  /** An old primary that would still accept writes after `turnedAt`. */
   readonly untold?: Member;
 }
 
 const pass = (phase: keyof typeof seconds): Promise<void> => wait(seconds[phase] * 1000);
 
-/** Halts the east's server, as a slow command does. */
+/** Freezes the east server, as a slow command would. */
 export const playBusyPrimary = async ({ east }: Datastore): Promise<Act> => {
   east.signal('SIGSTOP');
   await pass('busy');
   const turnedAt = Date.now();
   east.signal('SIGCONT');
   await pass('watched');
-  const about = `The primary answers nothing for ${seconds.busy} s, but its host accepts all packets. Seconds count from the end of that time.`;
+  const about = `The primary does not respond for ${seconds.busy} s, but its host accepts all packets. Times are measured from the end of that period.`;
   return { title: 'A busy primary', about, turnedAt, primary: east };
 };
 
-/** Silences the east, which stays the primary. */
+/** Makes the east server unreachable. It remains the primary. */
 export const playOutage = async ({ east }: Datastore): Promise<Act> => {
   await silence(east.ip);
   await pass('outage');
   const turnedAt = Date.now();
   await endSilence();
   await pass('watched');
-  const about = `The primary is silent for ${seconds.outage} s. Seconds count from its return.`;
+  const about = `The primary is unreachable for ${seconds.outage} s. Times are measured from its recovery.`;
   return { title: 'An outage without a failover', about, turnedAt, primary: east };
 };
 
-/** Loses the east, and promotes the west. */
+/** Takes down the east server and promotes the west server. */
 export const playFailover = async ({ east, west, announce }: Datastore): Promise<Act> => {
   await silence(east.ip);
   await pass('lost');
@@ -62,24 +62,23 @@ export const playFailover = async ({ east, west, announce }: Datastore): Promise
   await pass('untold');
   await demote(east, west);
   await pass('demoted');
-  const about = `The primary goes silent. After ${seconds.lost} s, the secondary is promoted, and key and name change. The old primary returns
-${seconds.away} s later. It stays untold for ${seconds.untold} s, and is then demoted. Seconds count from the key's change.`;
+  const about = `The primary becomes unreachable. After ${seconds.lost} s, the secondary is promoted, and the key and DNS name change. The old primary recovers
+${seconds.away} s later. It remains a primary for ${seconds.untold} s and is then demoted. Times are measured from the key change.`;
   return { title: 'A failover', about, turnedAt, primary: west, untold: east };
 };
 
-/** Moves the primary back to the east. */
+/** Moves the primary back to the east server. */
 export const playSwitchover = async ({ east, west, announce }: Datastore): Promise<Act> => {
   await west.control.call('CLIENT', 'PAUSE', 60_000, 'WRITE');
   await pass('paused');
   await east.control.replicaof('NO', 'ONE');
   await demote(west, east);
-  // The workflow ends the pause only when it next reads the role.
+  // The workflow does not end the pause until it next reads the role.
   await pass('stillPaused');
   await west.control.call('CLIENT', 'UNPAUSE');
   await pass('unannounced');
   const turnedAt = await announce(east);
   await pass('watched');
-  const about = `Writes are paused. After ${seconds.paused} s the roles change, ${seconds.stillPaused} s later the pause ends, and ${seconds.unannounced} s later the key changes. Seconds
-count from the key's change.`;
+  const about = `Writes are paused. After ${seconds.paused} s the roles change, ${seconds.stillPaused} s later the pause ends, and ${seconds.unannounced} s later the key changes. Times are measured from the key change.`;
   return { title: 'A switchover', about, turnedAt, primary: east };
 };

@@ -2,7 +2,7 @@ import { cpSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { root, run, type Toolchain } from '../../clients/toolchain.ts';
 
-/** The folder of the applications' sources. */
+/** The folder that contains the applications' source code. */
 export const apps = path.join(import.meta.dirname, 'apps');
 
 const pinned = (versions: Readonly<Record<string, string>>, separator: string): readonly string[] =>
@@ -21,7 +21,7 @@ export const node: Toolchain = {
       '@socket.io/redis-adapter': '8.3.0',
     };
     await run(['npm', 'install', '--prefix', folder, '--ignore-scripts', '--no-audit', ...pinned(versions, '@')]);
-    // Node looks for libraries beside the program.
+    // Node resolves libraries relative to the program.
     for (const program of ['bullmq.mjs', 'socket-io.mjs']) cpSync(path.join(apps, program), path.join(folder, program));
     return { versions, command: () => ['env', `--chdir=${folder}`, process.execPath] };
   },
@@ -35,12 +35,12 @@ export const python: Toolchain = {
     const own = path.join(folder, 'bin/python');
     await run(['python3', '-m', 'venv', folder]);
     await run([own, '-m', 'pip', 'install', 'celery[redis]', ...pinned(versions, '==')]);
-    // -B leaves no __pycache__ among the sources. -u prints each line at once.
+    // -B keeps __pycache__ out of the sources. -u disables output buffering.
     return { versions, command: () => ['env', `PYTHONPATH=${apps}`, own, '-B', '-u'] };
   },
 };
 
-/** The version is that of the manual's program for Go. */
+/** Uses the same version as the Go program in the manual. */
 export const go: Toolchain = {
   language: 'Go',
   needs: [['go', 'version']],
@@ -54,7 +54,7 @@ export const go: Toolchain = {
   },
 };
 
-/** Each Sidekiq needs a Ruby of its time, so the machine's own version is used. */
+/** Each Sidekiq version needs a matching Ruby, so the version installed on the machine is used. */
 export const ruby: Toolchain = {
   language: 'Ruby',
   needs: [['sidekiq', '--version']],
@@ -64,7 +64,7 @@ export const ruby: Toolchain = {
   }),
 };
 
-/** Java reads authorities only from a store of its own. This command makes one in the working directory. */
+/** Java only reads CAs from its own trust store. This command creates one in the working directory. */
 export const makeTrustStore = 'keytool -importcert -noprompt -file ca.pem -keystore trust -storepass public'.split(' ');
 const useTrustStore = ['-Djavax.net.ssl.trustStore=trust', '-Djavax.net.ssl.trustStorePassword=public'];
 /** All applications share the machine. */
@@ -89,7 +89,7 @@ export const java: Toolchain = {
   },
 };
 
-/** phpredis is a compiled extension, so the machine's own version is used. */
+/** phpredis is a compiled extension, so the version installed on the machine is used. */
 export const php: Toolchain = {
   language: 'PHP',
   needs: [['php', '--ri', 'redis']],

@@ -1,4 +1,4 @@
-// Two servers that share the cache. One broadcasts, and a client of the other hears it.
+// Two servers that share the cache. One broadcasts, and a client of the other receives the broadcast.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { createAdapter } from '@socket.io/redis-adapter';
@@ -7,7 +7,7 @@ import { Server } from 'socket.io';
 import { io } from 'socket.io-client';
 
 const url = process.env.REDIS_URL;
-// Channels ignore the database, so its number keeps the applications of the bench apart.
+// Channels are not scoped to a database, so the database number is used to keep the benchmark's applications apart.
 const event = new URL(url).pathname;
 
 const connect = () =>

@@ -9,6 +9,6 @@ def keep_writing(write: Callable[[str, str], object], pause_seconds: float = 0.2
         try:
             write(f"key-{number}", f"write-{number}")
             print(f"acknowledged write-{number}")
-        except Exception as error:  # A web server also outlives a failed request.
+        except Exception as error:  # A web server also survives a failed request.
             print(f"failed: {error!r}")
         time.sleep(pause_seconds)
