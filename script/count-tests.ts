@@ -1,10 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 
-/**
- * The part of Jest's results that is used here.
- * https://jestjs.io/docs/cli#--json
- */
+/** The part of Jest's results that this script uses. https://jestjs.io/docs/cli#--json */
 interface Results {
   readonly numPassedTests: number;
   readonly numFailedTests: number;
@@ -29,7 +26,7 @@ const readResults = (file: string): Results | undefined => {
   }
 };
 
-/** The skipped tests and the failed files. */
+/** Lists the skipped tests and the failed files. */
 const summaryOf = ({ testResults }: Results): string[] => {
   const skipped = testResults.flatMap(({ assertionResults }) =>
     assertionResults.flatMap(({ fullName, status }) => (status === 'pending' ? [fullName] : [])),
@@ -52,7 +49,7 @@ if (results) {
   console.log(`tests: ${results.numPassedTests} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
   if (failed > 0) process.exitCode = 1;
 } else {
-  console.error(`count-tests: Jest wrote no results to ${file}`);
+  console.error(`count-tests: Jest did not write results to ${file}`);
   console.log('tests: 0 passed, 1 failed');
   process.exitCode = 1;
 }

@@ -7,7 +7,7 @@ import { Region } from '../functions/contract/region.ts';
 
 /*
  * `node script/write-configuration.ts` writes the generated parts of docs/configuration.md. Types, defaults and ranges
- * come from the schemas, and the sentences from the comments of `ConfigInput`.
+ * come from the schemas, and descriptions come from the comments on `ConfigInput`.
  */
 
 type Schema = z.core.JSONSchema.JSONSchema;
@@ -27,16 +27,19 @@ export interface Setting {
 export const pageFile = path.join(import.meta.dirname, '../docs/configuration.md');
 const declarations = readFileSync(path.join(import.meta.dirname, '../functions/contract/config-input.ts'), 'utf8');
 
-/** The settings of the top level, each with those below it. Throws if a setting of the schemas has no comment. */
+/** Returns the top-level settings with their children. Throws if a setting in the schemas has no comment. */
 export const settings = (): readonly Setting[] => settingsOf('ConfigInput', z.toJSONSchema(Config, { io: 'input' }));
 
-/** A setting, and all settings below it. */
+/** Returns a setting and all its descendants. */
 export const withChildren = (setting: Setting): readonly Setting[] => [
   setting,
   ...setting.children.flatMap(withChildren),
 ];
 
-/** The page, with a new table after each `<!-- settings of Type -->`, and a new list after `<!-- patterns -->`. */
+/**
+ * Returns the page with a regenerated table after each `<!-- settings of Type -->` and a regenerated list after
+ * `<!-- patterns -->`.
+ */
 export const rewritten = (page: string): string => {
   const all = settings().flatMap(withChildren);
   // Some types are used in two places.
@@ -52,7 +55,7 @@ export const rewritten = (page: string): string => {
     .replace(/(<!-- patterns -->\n)```.*?```/s, (_, marker) => `${marker}\`\`\`\n${patternsOf(unique)}\n\`\`\``);
 };
 
-/** A value as users write it in TypeScript. */
+/** Formats a value as users would write it in TypeScript. */
 export const literal = (value: unknown): string =>
   JSON.stringify(value)
     .replace(/"(\w+)":/g, '$1: ')
@@ -73,14 +76,14 @@ const settingsOf = (owner: string, { properties = {}, required = [] }: Schema): 
     const types = type.match(/\w+Input/g) ?? [];
     const children = partsOf(schema)
       .filter((part) => part.properties)
-      .flatMap((part, index) => settingsOf(types[index] ?? `a type of its own for ${name}`, part));
+      .flatMap((part, index) => settingsOf(types[index] ?? `a dedicated type for ${name}`, part));
     return { name, owner, schema, isRequired: required.includes(name), sentences, statedDefault, children };
   });
 };
 
 const schemaOf = (part: unknown): Schema => (typeof part === 'object' ? { ...part } : {});
 
-/** A schema with its alternatives, items, keys and values, but without the properties of an object. */
+/** Lists a schema and its alternatives, items, keys and values, but not an object's properties. */
 const partsOf = (schema: Schema): readonly Schema[] => [
   schema,
   ...[...(schema.anyOf ?? []), schema.items, schema.propertyNames, schema.additionalProperties]
@@ -88,7 +91,7 @@ const partsOf = (schema: Schema): readonly Schema[] => [
     .flatMap((part) => partsOf(schemaOf(part))),
 ];
 
-/** The row of a setting. Its children follow it, unless their type has a section of its own. */
+/** Builds a setting's row, followed by its children's rows unless their type has its own section. */
 const rowsOf = (setting: Setting, headings: ReadonlyMap<string, string>, prefix = ''): readonly string[] => {
   const { name, schema, sentences, children } = setting;
   const heading = headings.get(children[0]?.owner ?? '');
@@ -118,7 +121,7 @@ const defaultOf = ({ schema, isRequired, statedDefault }: Setting): string => {
 };
 
 const rangeOf = ({ name, schema }: Setting): string => {
-  // The minimum of `lossLimit` depends on the profile, so its schema alone does not have it.
+  // The minimum for `lossLimit` depends on the profile, so it is not in the setting's own schema.
   const { economy, fast } = minLossLimitSeconds;
   if (name === 'lossLimit') return `${economy} to ${schema.maximum}; from ${fast} with \`'fast'\``;
   if (isRegion(schema) || isRegion(schema.propertyNames)) return '';
@@ -137,7 +140,7 @@ const between = ([min, max]: readonly [number | undefined, number | undefined], 
   return [min === undefined ? `at most ${max}${unit}` : `${min} to ${max}${unit}`];
 };
 
-/** Each regular expression once, after the settings that must match it. */
+/** Lists each regular expression once, after the settings that must match it. */
 const patternsOf = (all: readonly Setting[]): string => {
   const uses = all.flatMap(({ name, schema }) =>
     partsOf(schema).flatMap(({ pattern, format }) => {

@@ -1,6 +1,6 @@
 /**
- * Plays a drill with the proxy, and rewrites what the README shows of it: some lines, and docs/report.webp. It needs
- * Chromium or Chrome, and changes nothing unless every check of the drill passes. It takes the flags of script/drill.
+ * Runs a drill with the proxy and regenerates the README's excerpt and docs/report.webp from it. Requires Chromium or
+ * Chrome, and does not change anything unless every drill check passes. Accepts the same flags as script/drill.
  *
  *     node script/write-readme.ts
  */
@@ -35,13 +35,13 @@ const browsers = [
 
 const findBrowser = (): string => {
   const found = browsers.find((name) => spawnSync(name, ['--version']).status === 0);
-  if (!found) throw new UsageError('the picture needs Chromium or Chrome. Install one of them');
+  if (!found) throw new UsageError('the screenshot requires Chromium or Chrome. Install one of them');
   return found;
 };
 
 const picture = { width: 1000, height: 900 };
 
-/** Writes a picture of the top of the report, which fades out at the bottom. */
+/** Takes a screenshot of the top of the report, fading out at the bottom. */
 const photograph = async (browser: string, html: string): Promise<void> => {
   const { width, height } = picture;
   const folder = mkdtempSync(join(tmpdir(), 'gdf-readme-'));
@@ -50,7 +50,7 @@ const photograph = async (browser: string, html: string): Promise<void> => {
   try {
     writeFileSync(page, html.replace('</head>', `${fade}</head>`));
     const flags = [
-      // Chromium has no sandbox for root, and opens only our own file.
+      // Chromium's sandbox does not work as root. It only opens our own file.
       '--headless',
       '--no-sandbox',
       '--disable-background-networking',
@@ -67,7 +67,7 @@ const photograph = async (browser: string, html: string): Promise<void> => {
   }
 };
 
-/** The lines of the summary that need no knowledge of this project. */
+/** The summary lines that make sense to a reader who is new to this project. */
 const shown =
   /is cut off$|ElastiCache to promote|s {2}\S+ accepts writes$|proxy resumes writing$|recovers$|replicates from the new primary$|^A client with|^The client behind the proxy could/;
 

@@ -13,20 +13,20 @@ import { ofBackupAge, ofDatastore, ofOperation } from '../infra/constructs/alarm
 
 /*
  * `node script/write-runbook.ts` writes the generated parts of docs/runbook.md: the paragraphs after `<!--index-->` and
- * `<!--wakes-->`, and each line that ends with one of these marks. The heading above the line names its subject.
+ * `<!--wakes-->`, and each line that ends with one of these markers. The heading above the line is its subject.
  *
- * | mark           | the line                                                             |
+ * | marker         | the line                                                             |
  * |----------------|----------------------------------------------------------------------|
  * | `<!--what-->`  | a problem's summary, an error's comment, or an alarm's description   |
- * | `<!--do-->`    | the advice of a problem or an error, as its page has it              |
+ * | `<!--do-->`    | the advice for a problem or an error, as it appears in the page      |
  * | `<!--guard-->` | which runs a guard stops, and whether its override needs an approval |
  *
- * A section leaves out the first two where it must say more than the code does. It cannot leave out the third.
+ * A section can omit the first two if it needs to say more than the code does. The third is required.
  */
 
 export const pageFile = path.join(import.meta.dirname, '../docs/runbook.md');
 
-/** The page, with its generated parts as the code has them now. Throws if a mark is missing or out of place. */
+/** Returns the page with its generated parts updated from the code. Throws if a marker is missing or misplaced. */
 export const rewritten = (page: string): string =>
   page
     .split(/^(?=##+ )/m)
@@ -47,14 +47,14 @@ const rewrittenSection = (section: string): string => {
   });
 };
 
-/** The description of each alarm, in the names of the runbook's examples. */
+/** Each alarm's description, using the names from the runbook's examples. */
 export const alarms: Readonly<Record<string, Advice>> = {
   ...ofDatastore('`sessions`'),
   'backup-age': ofBackupAge('`catalog`', '`every`'),
   ...ofOperation,
 };
 
-/** The chapter on alarms says once that they cannot tell who can write, and which command can. */
+/** The chapter on alarms explains once that they cannot tell who can write, and which command can. */
 const sameForAllAlarms = /Unknown whether clients (of \S+ )?can write\.| (?:To see [^.]*, run|Run): gdf [^.]*\./g;
 
 const errorSource = readFileSync(path.join(import.meta.dirname, '../functions/contract/errors.ts'), 'utf8');
@@ -76,7 +76,7 @@ const todoOf = (name: string): string | undefined => {
   return todo && `**Do:** ${inMarkdown(todo)}`;
 };
 
-/** The guards of a switchover are all alike, so the chapter on holds speaks for them. */
+/** The switchover guards all behave the same way, so the chapter on holds covers them. */
 const guardOf = (name: string): string | undefined => {
   const guard = guards.find((each) => each === name);
   if (guard === undefined) return undefined;
@@ -97,12 +97,12 @@ const consequences = {
 
 const writers = { what: whatOf, do: todoOf, guard: guardOf };
 
-/** Names of functions, states, settings and files. A page is plain text, and has no backticks around them. */
+/** Names of functions, states, settings and files. Pages are plain text, so they have no backticks around these. */
 const code =
   /\b(?:Reconcile|Probe|Witness|TouchCache|WatchCaches|Restart(?= failed)|INSUFFICIENT_DATA|ALARM|[a-z]+[A-Z]\w+|failover\.config\.ts|dns\.takeover(?:\.endpoint)?)\b/g;
 const alarmName = new RegExp(`\\b(?:${Object.keys(alarms).join('|')})\\b`, 'g');
 
-/** The words of a page, for the runbook. What stands "below" in a page does not stand below in the runbook. */
+/** Adapts a page's text for the runbook. Details that are "below" in a page are not below in the runbook. */
 const inMarkdown = (text: Advice): string =>
   print(unnamedDeployment, text)
     .replace(/\b(named|cause) below/g, '$1 in the page')
@@ -112,7 +112,7 @@ const inMarkdown = (text: Advice): string =>
 
 const linkTo = (name: string): string => `[${name}](#${anchorOf(name)})`;
 
-/** A reader does not know the chapter of a name in a page, so these chapters share one list. */
+/** Readers do not know which chapter a name from a page belongs to, so these chapters share one index. */
 const chapters = ['Holds', 'Differences', 'Findings', 'Restore findings', 'Failures'];
 const letters = ['A-C', 'D-M', 'N-O', 'P-Q', 'R', 'S', 'T-Z'];
 
@@ -128,7 +128,7 @@ const indexOf = (page: string): string => {
     .join('\n');
 };
 
-/** Every problem by the time for which it must last until its page, and by whether that page wakes people. */
+/** Tabulates every problem by how long it must last before it is paged, and by whether the page opens an incident. */
 const wakesTable = (): string => {
   const problems = Object.keys({ ...differences, ...findings, ...restoreFindings })
     .filter(isProblemName)
