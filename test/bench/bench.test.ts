@@ -4,7 +4,7 @@ import { median, tableLines } from '../../bench/table.ts';
 import { assumed, managementEvents, publishedMetrics, usedIn } from '../../bench/usage.ts';
 import type { Entry } from '../../sandbox/history.ts';
 
-test('a bill adds up what was used, and lists the highest cost first', () => {
+test('a bill sums the usage and lists the highest cost first', () => {
   const usage = sum({ page: 1, trace: 2 }, { page: 3 }, times({ compositeAlarm: 1 }, 4));
   expect(usage).toEqual({ page: 4, trace: 2, compositeAlarm: 4 });
   expect(itemsOf(usage)).toEqual(['compositeAlarm', 'page', 'trace']);
@@ -39,7 +39,7 @@ test('the bill counts invocations, state transitions, log lines, pages and calls
   expect(usedIn([entry('call', 'elasticache:DescribeReplicationGroups')], world)).toEqual({});
 });
 
-test('a read of a secret has a price, and is a management event like a call of ElastiCache or Parameter Store', () => {
+test('reading a secret is billed, and is a management event like ElastiCache and Parameter Store calls', () => {
   const names = ['secretsmanager:GetSecretValue', 'elasticache:DescribeReplicationGroups', 'ssm:GetParameters'];
   const calls = names.map((name) => entry('call', name));
   expect(usedIn(calls, world)).toEqual({ secretRead: 1 });
@@ -54,7 +54,7 @@ test('a custom metric is billed once in each Region', () => {
   expect(publishedMetrics(entries)).toEqual({ customMetric: 2 });
 });
 
-test('a table has aligned columns, and its median is the middle value', () => {
+test('table columns are aligned, and the median is the middle value', () => {
   const rows = [median([9, 1, 5]), median([10, 1, 4, 2])].map((ms) => ({ what: 'run', ms }));
   expect(tableLines(rows)).toEqual(['what  ms', '----  --', 'run    5', 'run    3']);
 });

@@ -12,7 +12,7 @@ const write = (key: string, at: number, error?: string): Increment => ({
 });
 const counters = (of: Record<string, number>) => new Map(Object.entries(of));
 
-test('a write is lost if it was acknowledged and not kept, and ran twice if a counter or both members show it', () => {
+test('a write is lost if it was acknowledged but not kept, and ran twice if its counter is above 1 or both members have it', () => {
   const client: Client = { library: 'any', version: '1', kind: 'program', command: () => [] };
   const processWith = (...written: Increment[]) => new Map([[client, { written }]]);
   const act: Act = { begunAt: 10, turnedAt: 20, endedAt: 30, fresh: new Map() };
@@ -34,12 +34,12 @@ test('a write is lost if it was acknowledged and not kept, and ran twice if a co
   });
 });
 
-test('a client writes again once ten writes in a row are acknowledged', () => {
+test('a client has recovered once ten consecutive writes are acknowledged', () => {
   const written = Array.from({ length: 20 }, (_, at) => write('key', at, at === 5 ? 'READONLY' : undefined));
   expect([0, 8, 11].map((since) => steadyAfter(written, since))).toEqual([6, 8, undefined]);
 });
 
-test('a language whose tool is missing is named, and not built', async () => {
+test('a language whose tool is missing is reported and skipped', async () => {
   const toolchain = {
     language: 'Go',
     needs: [['/nowhere/go', 'version']],

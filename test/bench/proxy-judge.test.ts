@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import type { Call, Connection, Episode, History } from '../../bench/proxy/faults/history.ts';
 import { judge } from '../../bench/proxy/faults/judge.ts';
 
-// The fault of each story lasts from second 100 to second 120. The node `old` is the primary before it.
+// In each case, the fault lasts from second 100 to second 120. `old` is the primary before the fault.
 const span = (node: string, from: number, to = from) => ({ node, from: from * 1000, to: to * 1000 });
 const episode = { title: '', from: 100_000, to: 120_000, primary: 'new', reloadsAt: [], unanswered: 0 };
 const stall = { ...episode, primary: 'old', silent: span('old', 100, 120) };
@@ -30,12 +30,12 @@ const ended = (second: number, node?: string) => ({ connections: [end(second, no
 const refused = (second: number, node: string) => ({ calls: [call(second, node, { error: 'READONLY' })] });
 
 const subscriber = { client: 'subscriber', role: 'subscriber' } as const;
-/** The direct subscriber hears again at second 121. */
+/** The direct subscriber receives messages again at second 121. */
 const heard = (second: number, node = 'new') => ({
   connections: [{ ...visitor, ...subscriber, openedAt: 0 }],
   calls: [call(121, 'new', { ...subscriber, client: 'control', way: 'direct' }), call(second, node, subscriber)],
 });
-/** The last connection of a burst gets its answer at second 126. */
+/** The last connection in a burst gets its response at second 126. */
 const behindBurst = (openedAt: number, second: number) => ({
   connections: [{ ...visitor, ...subscriber, openedAt }],
   calls: [call(126, 'new'), ...heard(second).calls],
@@ -48,60 +48,70 @@ const stale = ({ calls = [], ...more }: Partial<History>, readAt = 108) => ({
 
 test.each<[string, Episode, Partial<History>, string[]]>([
   ['a write that is kept', stall, { calls: [call(110, 'old', { write: 'kept' })] }, []],
-  ['a write that a stall loses', stall, lost(100), ['lost-write']],
+  ['a write lost in a stall', stall, lost(100), ['lost-write']],
   ['the replication lag', failover, lost(99), []],
   ['a lost write from before the lag', failover, lost(98.9), ['lost-write']],
   ['a lost write before the next check', failover, lost(122), []],
   ['a lost write after the next check', failover, lost(122.1), ['lost-write']],
   ['a write that the new primary loses', failover, lost(121, 'new'), ['lost-write']],
-  ['a write that a switchover loses', switchover, lost(117), ['lost-write']],
-  ['a lost write before DNS is asked again', address, lost(123), []],
-  ['a lost write after DNS is asked again', address, lost(123.1), ['lost-write']],
-  ['an end in a stall', stall, ended(110, 'old'), ['needless-end']],
-  ['an end that the control shares', stall, { connections: [end(110, 'old'), end(111, 'old', { way: 'direct' })] }, []],
-  ['an end before the key changes', failover, ended(119.9, 'old'), ['needless-end']],
-  ['an end when the key changes', failover, ended(120, 'old'), []],
-  ['an end on the way to the old primary', failover, ended(120), []],
-  ['an end long after the key changed', failover, ended(122.1, 'old'), ['needless-end']],
-  ['a late end in the handshake', failover, { connections: [end(125, undefined, { openedAt: 101_000 })] }, ['stuck']],
+  ['a write lost in a switchover', switchover, lost(117), ['lost-write']],
+  ['a lost write before the next DNS query', address, lost(123), []],
+  ['a lost write after the next DNS query', address, lost(123.1), ['lost-write']],
+  ['a close in a stall', stall, ended(110, 'old'), ['needless-end']],
   [
-    'an end after its timeout',
+    'a close that the control also sees',
+    stall,
+    { connections: [end(110, 'old'), end(111, 'old', { way: 'direct' })] },
+    [],
+  ],
+  ['a close before the key changes', failover, ended(119.9, 'old'), ['needless-end']],
+  ['a close when the key changes', failover, ended(120, 'old'), []],
+  ['a close on the way to the old primary', failover, ended(120), []],
+  ['a close long after the key changed', failover, ended(122.1, 'old'), ['needless-end']],
+  ['a late close in the handshake', failover, { connections: [end(125, undefined, { openedAt: 101_000 })] }, ['stuck']],
+  [
+    'a close after its timeout',
     failover,
     { connections: [end(138, undefined, { openedAt: 101_000 })] },
     ['needless-end'],
   ],
   [
-    'a late end of a later connection',
+    'a late close of a later connection',
     failover,
     { connections: [end(125, undefined, { openedAt: 101_001 })] },
     ['needless-end'],
   ],
-  ['an end on the new primary', address, ended(119, 'new'), ['needless-end']],
-  ['an end after DNS led to another master', misleading, ended(119, 'new'), []],
-  ['a subscriber that hears in time', failover, heard(125), []],
-  ['a subscriber that hears late', failover, heard(125.1), ['late']],
+  ['a close on the new primary', address, ended(119, 'new'), ['needless-end']],
+  ['a close after DNS pointed to another master', misleading, ended(119, 'new'), []],
+  ['a subscriber that recovers in time', failover, heard(125), []],
+  ['a subscriber that recovers late', failover, heard(125.1), ['late']],
   ['a subscriber that connects behind a burst', failover, behindBurst(120_000, 130), []],
-  ['a subscriber that hears late after the burst', failover, behindBurst(120_000, 130.1), ['late']],
-  ['a connected subscriber that hears late in a burst', failover, behindBurst(0, 130), ['late']],
-  ['a subscriber that hears only the old primary', failover, heard(121, 'old'), ['late']],
-  ['a burst without an answer', { ...stall, unanswered: 1 }, {}, ['late']],
+  ['a subscriber that recovers late after the burst', failover, behindBurst(120_000, 130.1), ['late']],
+  ['a connected subscriber that recovers late in a burst', failover, behindBurst(0, 130), ['late']],
+  ['a subscriber that only receives from the old primary', failover, heard(121, 'old'), ['late']],
+  ['a burst without a response', { ...stall, unanswered: 1 }, {}, ['late']],
   ['READONLY before the next check', switchover, refused(119, 'old'), []],
   ['READONLY after the next check', switchover, refused(119.1, 'old'), ['error']],
   ['READONLY in a stall', stall, refused(110, 'replica'), ['error']],
   ['READONLY with stale reads', stall, stale(refused(110, 'replica')), []],
   ['READONLY long after the stall', stall, stale(refused(124.1, 'replica')), ['error']],
-  ['the turn to stale reads', stall, stale(ended(105.5, 'old')), []],
-  ['an early turn to stale reads', stall, stale(ended(105.4, 'old')), ['needless-end']],
+  ['the switch to stale reads', stall, stale(ended(105.5, 'old')), []],
+  ['an early switch to stale reads', stall, stale(ended(105.4, 'old')), ['needless-end']],
   [
-    'a late end in the handshake with a replica',
+    'a late close in the handshake with a replica',
     stall,
     stale({ connections: [end(125, undefined, { openedAt: 121_000 })] }),
     ['stuck'],
   ],
-  ['a late end at a switchover', switchover, { connections: [end(125, undefined, { openedAt: 116_000 })] }, ['stuck']],
+  [
+    'a late close at a switchover',
+    switchover,
+    { connections: [end(125, undefined, { openedAt: 116_000 })] },
+    ['stuck'],
+  ],
   ['a late stale read', stall, stale({}, 108.1), ['no-read']],
   ['a late stale read after a reload', { ...stall, reloadsAt: [101_000] }, stale({}, 109), []],
-])('the seeded run judges %s', (_, played, seen, rules) => {
+])('the seeded run evaluates %s', (_, played, seen, rules) => {
   const quiet = { staleReads: false, connections: [], calls: [], stored: new Set(['kept']) };
   expect(judge({ ...quiet, episodes: [played], ...seen }).violations.map(({ rule }) => rule)).toEqual(rules);
 });

@@ -8,7 +8,7 @@ import { cleanUp, fakeAws, gdfOn, keys } from './laptop.ts';
 
 afterAll(cleanUp);
 
-/** What AWS answers while a run in us-west-2 waits for an approval. */
+/** The AWS responses while a run in us-west-2 is waiting for approval. */
 const whileAsked = (): Readonly<Record<string, object>> => {
   const owner = arnOf('run-1');
   const [askedAt, expiresAt] = [0, 3_600_000].map((ms) => instant(Date.now() + ms));
@@ -30,7 +30,7 @@ test.each<[flags: string, typed: string, status: number, sent: string[]]>([
   ['--by ada', 'sessions', 0, ['SendTaskSuccess']],
   ['--by ada', 'yes', 2, []],
   ['--by ada --dry-run --yes', '', 0, []],
-])('gdf approve %s, where people type "%s", ends with %d and sends %j', async (flags, TYPED, status, sent) => {
+])('gdf approve %s with "%s" typed exits with %d and sends %j', async (flags, TYPED, status, sent) => {
   const answers = whileAsked();
   const aws = await fakeAws(({ action }) => answers[action] && [200, JSON.stringify(answers[action])]);
   const ran = await gdfOn(aws, `approve sessions --region ${west} ${flags}`, { environment: { ...keys, TYPED } });
@@ -38,7 +38,7 @@ test.each<[flags: string, typed: string, status: number, sent: string[]]>([
   expect(aws.calls.map(({ action }) => action).filter((action) => action.startsWith('SendTask'))).toEqual(sent);
 });
 
-/** The history of that run after its approval, newest first. */
+/** The run's history after the approval, latest first. */
 const afterApproval = (): object => {
   const [timestamp, payload] = [Date.now() / 1000, JSON.stringify(state)];
   const left = (name: string, at = timestamp) => ({

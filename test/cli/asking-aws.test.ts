@@ -15,7 +15,7 @@ import { frontWorld, scripted } from '../functions/aws/front-world.ts';
 import { arnOf, claimBy } from '../support/run.ts';
 import { instant, now, west } from '../support/sessions.ts';
 
-/** A connection on which every call gets the same answer. */
+/** A connection on which every call gets the same response. */
 const answering = (answer: object) => {
   const sent: unknown[] = [];
   const send = async (command: unknown) => {
@@ -37,13 +37,13 @@ const answering = (answer: object) => {
 const session = { flags: ' --sandbox' };
 const place = { region: 'us-west-2', account: '111122223333' };
 
-test('the journal of a Region is looked for once, because Lambda answers few such questions a second', async () => {
+test("a Region's journal is looked up only once, because Lambda throttles those requests", async () => {
   const { sent, session } = answering({ Environment: { Variables: { JOURNAL_TABLE: 'journal' } } });
   await Promise.all([journalIn(session, 'us-west-2'), journalIn(session, 'us-west-2')]);
   expect(sent).toHaveLength(1);
 });
 
-test('gdf starts no run for a datastore that is not deployed, because the failed run would page people', async () => {
+test('gdf does not start a run for an undeployed datastore, because the failed run would send a page', async () => {
   const { sent, session } = answering({ Environment: { Variables: { DATASTORES: '{}' } } });
   const workflow = { region: 'us-west-2', machine: 'failover' };
   await expect(
@@ -55,7 +55,7 @@ test('gdf starts no run for a datastore that is not deployed, because the failed
 test.each([
   ['asks', []],
   [undefined, [{ topic: 'over', at: instant(now + 1000) }]],
-])('for gdf evacuate, a question is in the way only until its outage is over: %s', async (state, told) => {
+])('an approval request blocks gdf evacuate only until its outage is resolved: %s', async (state, told) => {
   const owner = arnOf('run-1');
   const asked = { action: 'promote', datastore: 'sessions', target: west, epoch: 2, waives: [], lossBoundMs: 0 };
   const Item = toItem({
@@ -72,7 +72,7 @@ test.each([
   expect(run?.state).toBe(state);
 });
 
-test('gdf history describes no more runs than it shows', async () => {
+test('gdf history only describes the runs that it shows', async () => {
   const executions = [1, 2, 3].map((day) => ({ executionArn: `run-${day}`, startDate: new Date(day) }));
   const { sent, session } = answering({ executions });
   const { runs } = await readRuns({ ...session, config: { ...config, regions: ['us-west-2'] } }, { limit: 3 });
@@ -80,13 +80,13 @@ test('gdf history describes no more runs than it shows', async () => {
   expect(sent.filter((command) => command instanceof DescribeExecutionCommand)).toHaveLength(3);
 });
 
-test('gdf history offers to look further back only where there may be more', () => {
+test('gdf history only offers to look further back if there may be more runs', () => {
   const seen = { subject: 'sessions', limit: 10, missing: 0 };
   expect(whyNone(session, { ...seen, found: 10 })).toContain('--limit 100');
   expect(whyNone(session, { ...seen, found: 9 })).toMatch(/gdf report sessions --sandbox$/);
 });
 
-test('a report is not made of the run of another datastore', async () => {
+test("gdf does not build a report from another datastore's run", async () => {
   const input = JSON.stringify({ datastore: 'carts' });
   const { connect } = answering({ events: [{ stateEnteredEventDetails: { name: 'OpenIncident', input } }] });
   const subject = { connect, deployment: { account: '1' }, datastore: 'sessions', regions: ['us-west-2'] };
@@ -98,7 +98,7 @@ test('a report is not made of the run of another datastore', async () => {
 test.each([
   ['Unknown whether the run was started', { name: 'TaskTimedOut', $metadata: { attempts: 2, httpStatusCode: 400 } }],
   ['no AWS credentials', { name: 'CredentialsProviderError' }],
-])('after a failed change, gdf says "%s"', async (line, error) => {
+])('after a failed change, gdf prints "%s"', async (line, error) => {
   const call = () => Promise.reject(Object.assign(new Error('no'), error));
   await expect(changed(place, 'Unknown whether the run was started', call)).rejects.toThrow(line);
 });

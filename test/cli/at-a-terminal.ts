@@ -1,11 +1,11 @@
 import { PassThrough } from 'node:stream';
 
-/** Loaded before gdf: its standard input is a terminal, where a person types the line in `TYPED`. */
+/** Preloaded into gdf. Makes its standard input a terminal on which the user types the line in `TYPED`. */
 const keyboard = Object.assign(new PassThrough(), { isTTY: true });
 keyboard.write(`${process.env.TYPED}\n`);
 Object.defineProperty(process, 'stdin', { value: keyboard });
 
-// With `COLUMNS`, its output goes to that terminal too.
+// If `COLUMNS` is set, its output also goes to that terminal.
 if (process.env.COLUMNS)
   for (const stream of [process.stdout, process.stderr])
     Object.assign(stream, { isTTY: true, columns: Number(process.env.COLUMNS), hasColors: () => false });

@@ -10,7 +10,10 @@ import { eventually } from '../support/eventually.ts';
 import { east, west } from '../support/world.ts';
 import { runGdf } from './run-gdf.ts';
 
-/** The tasks of docs/backups.md on real servers. They need their own world, because the demo cannot restore at home. */
+/**
+ * The tasks in docs/backups.md, on real servers. They need their own sandbox, because the demo cannot restore in its
+ * home Region.
+ */
 let world: World;
 let hurrying: NodeJS.Timeout;
 beforeAll(async () => {
@@ -26,7 +29,7 @@ afterAll(() => {
   return world.stop();
 });
 
-/** Sets the clock forward while every run is in a Wait state. A function at work would miss its deadline. */
+/** Advances the clock while every run is in a Wait state. A running function would miss its deadline. */
 const skipWaits = (): void => {
   const isWaiting = new Map<unknown, boolean>();
   for (const { kind, name, detail } of world.history.entries) {
@@ -37,7 +40,7 @@ const skipWaits = (): void => {
     world.advance(30_000);
 };
 
-/** Runs a command once both Regions know where the clients are. Returns its standard output. */
+/** Runs a command once both Regions agree on the active cluster. Returns its standard output. */
 const gdf = async (line: string, status = 0): Promise<string> => {
   await Promise.all([east, west].map((region) => world.invoke(region, 'WatchCaches')));
   const ran = await runGdf(line.split(' '), {
@@ -63,13 +66,13 @@ const deleteAsPrinted = async (text: string): Promise<void> => {
 const inCache = <T>(region: string, work: (client: Client) => Promise<T>): Promise<T> =>
   withPublished(world, { cache: 'catalog', region }, work);
 
-/** The value and the expiry time of each of the application's keys. */
+/** Returns the value and expiry time of each of the application's keys. */
 const contentsOf = async (client: Client) => {
   const keys = (await client.keys('app:*')).sort();
   return Promise.all(keys.map(async (key) => [key, await client.get(key), await client.pexpiretime(key)]));
 };
 
-/** Changes two keys, and adds one. Returns what the cache holds then. */
+/** Changes two keys and adds one. Returns the resulting cache contents. */
 const write = (region: string, value: string) =>
   inCache(region, async (client) => {
     await client.mset('app:plain', value, `app:${value}`, 'new');
@@ -78,7 +81,7 @@ const write = (region: string, value: string) =>
     return contentsOf(client);
   });
 
-test('a rollback in the same Region, a move and the way home each end with the right values and expiry times', async () => {
+test('a rollback in the same Region, a move and a failback each preserve the values and expiry times', async () => {
   await world.invoke(east, 'WatchCaches');
   const good = await write(east, 'good');
   await makeFirstBackups(world);

@@ -37,7 +37,7 @@ const passed = {
 };
 const check = { checkedAt: ago(5 * minuteMs), settings: 's', findings: [] };
 const notes = (more: object = {}) => ({ notes: answered({ outage: undefined, tests: { passed }, check, ...more }) });
-const dark = { outcome: 'dark', detail: 'no answer' } as const;
+const dark = { outcome: 'dark', detail: 'no response' } as const;
 const lost = { cluster: dark, published: dark, notes: dark };
 const outage = { since: ago(hourMs), told: [], revision: 1 };
 
@@ -57,7 +57,7 @@ const reading = (there: Partial<CacheRegion> = {}, here: Partial<CacheRegion> = 
     now,
   };
 };
-/** Clients use the restored cluster, and the old one is still at home. */
+/** Clients use the restored cluster, and the old cluster still exists in the home Region. */
 const restored = (there: Partial<CacheRegion> = {}): CacheReading => {
   const published = answered({ ...aDoubt.parameter, primaryRegion: away, epoch: { counter: 2, region: away } });
   return reading(
@@ -65,7 +65,7 @@ const restored = (there: Partial<CacheRegion> = {}): CacheReading => {
     { published },
   );
 };
-/** The alarm has no data, and the first publication is that old. */
+/** The alarm has no data, and the endpoint was first published this long ago. */
 const unwatchedSince = (ms: number) => ({
   watchAlarm: 'INSUFFICIENT_DATA' as const,
   published: answered({ ...aDoubt.parameter, promotedAt: ago(ms) }),
@@ -147,7 +147,7 @@ test.each([
     { ...reading({}, notes({ losses: [{ since: ago(dayMs), at: ago(dayMs) }] })), good: manifest },
   ],
   [/use the datastore sessions/, true, { ...reading(), follows: 'sessions' }],
-])('gdf status of a cache says %s', (words, canAllWrite, read) => {
+])('gdf status for a cache prints %s', (words, canAllWrite, read) => {
   expect(textOf(cacheStatusLines(read, ' --sandbox'))).toMatch(words);
   expect(cacheStatusData(read)).toMatchObject({ datastore: 'catalog', canAllWrite });
 });
@@ -180,7 +180,7 @@ test.each([
   [/backup-age/, true, { backup: answered({ ...manifest, dataFrom: ago(3 * dayMs) }) }],
   [/has not run a check for 3 hours/, false, notes({ check: { ...check, checkedAt: ago(3 * hourMs) } })],
   [/journal cannot be read/, false, { notes: dark }],
-])('gdf ready of a cache says %s', (words, isReady, there) => {
+])('gdf ready for a cache prints %s', (words, isReady, there) => {
   const all = cacheReadiness(reading(there));
   const session = { config, flags: ' --sandbox', awsFlags: '' };
   expect(textOf(all.flatMap((readiness) => rowLines(config, cacheReadinessRow(session, { readiness, now }))))).toMatch(
@@ -189,7 +189,7 @@ test.each([
   expect(all).toMatchObject([{ region: away, isReady }]);
 });
 
-test('while ElastiCache creates a cluster, gdf restore says how long it has taken, and how long the last test took', () => {
+test('while ElastiCache creates a cluster, gdf restore shows the elapsed time and how long the last test took', () => {
   const payload = { restore: aRestoration({ lastPass: passed }), cluster: { isOver: false, detail: 'it is creating' } };
   const lineAt = (at: Date) => restoreWorkflow.detailOf({ kind: 'left', state: 'CheckCluster', at, payload }, '');
   expect(lineAt(new Date(ago(7 * minuteMs)))).toBe('it is creating (3 min so far; the last test took 12 min)');
@@ -199,7 +199,7 @@ test('while ElastiCache creates a cluster, gdf restore says how long it has take
 test.each([
   [undefined, undefined],
   ['arn:aws:lambda:us-west-2:111122223333:function:fill', 'your function has warmed up the cache'],
-])('with the warmUp %s, gdf restore says: %s', (warmUp, line) => {
+])('with warmUp set to %s, gdf restore prints: %s', (warmUp, line) => {
   const payload = { restore: aRestoration({ warmUp }), warm: { isOver: true, since: ago(0) } };
   expect(restoreWorkflow.detailOf({ kind: 'left', state: 'WarmUp', at: now, payload }, '')).toBe(line);
 });
@@ -211,14 +211,14 @@ test.each([
   ['catalog', { output: 'json' }, [0, 1, true]],
   ['sessions', { output: 'text' }, [1, 0, false]],
 ] as const)(
-  'for the name %s and %j: how many datastores and caches are shown, and whether caches count',
+  'the name %s with %j selects the right datastores and caches, and determines whether caches count',
   (name, asked, shown) => {
     const { datastores, caches } = subjectsNamed(config, name, asked);
     expect([datastores.length, caches.shown.length, caches.doCount]).toEqual(shown);
   },
 );
 
-test('after a restore, gdf ready judges the Region that clients have left, and asks for no test beside them', () => {
+test('after a restore, gdf ready evaluates the Region that clients left, and does not suggest a test in the active Region', () => {
   const found = cacheReadiness(restored());
   expect(
     found.map(({ region, isReady, findings }) => [region, isReady, findings.map(({ subject }) => subject)]),
@@ -228,7 +228,7 @@ test('after a restore, gdf ready judges the Region that clients have left, and a
   ]);
 });
 
-test('gdf ready advises no test beside a cluster in the way, even if a parameter is not read', () => {
+test('gdf ready does not suggest a test while a cluster blocks it, even if a parameter cannot be read', () => {
   const both = ['catalog-use1', spare.id].map((id) => ({
     ...{ region: home, id },
     found: answered({ status: 'available' }),
@@ -244,11 +244,11 @@ test('gdf ready advises no test beside a cluster in the way, even if a parameter
 test.each([
   [1, undefined],
   [0, aRun],
-])('gdf status offers %i ways home (none while a restore runs)', (count, run) => {
+])('gdf status offers %i ways to fail back (none during a restore)', (count, run) => {
   expect(waysHome({ ...restored(), cache: withSpare, run }, '')).toHaveLength(count);
 });
 
-test('gdf ready fails while the Region that makes the backups does not reach the other one', () => {
+test('gdf ready fails while the Region that takes the backups cannot reach the recovery Region', () => {
   const [found] = cacheReadiness(reading({}, notes({ differences: ['StandbyAway (us-west-2)'] })));
   expect(found).toMatchObject({
     isReady: false,
@@ -256,19 +256,19 @@ test('gdf ready fails while the Region that makes the backups does not reach the
   });
 });
 
-test('gdf ready fails while WatchCaches does not run in the Region that would restore', () => {
+test('gdf ready fails while WatchCaches is not running in the recovery Region', () => {
   const [found] = cacheReadiness(reading({ watchAlarm: 'ALARM' }));
   expect(found).toMatchObject({ isReady: false, failure: expect.stringContaining('caches-unwatched') });
 });
 
-test("gdf ready of a datastore's copy does not need WatchCaches, because the datastore has its own health checks", () => {
+test("gdf ready does not require WatchCaches for a datastore's backup, because the datastore has its own health checks", () => {
   const [found] = cacheReadiness({ ...reading({ watchAlarm: 'ALARM' }), follows: 'sessions' });
   expect(found?.isReady).toBe(true);
 });
 
 const parameterOf = (region: string) =>
   answered({ ...aDoubt.parameter, primaryRegion: region, epoch: { counter: region === home ? 1 : 2, region } });
-/** Most reads succeed, so that many readings lack just one part. */
+/** Most reads succeed, so that many samples are missing just one part. */
 const readOf = (...values: unknown[]) =>
   fc.oneof(
     { weight: 7, arbitrary: fc.constantFrom(...values) },
@@ -317,22 +317,22 @@ test.each<['status' | 'ready', RegExp, string, (facts: ReturnType<typeof factsOf
     (is) => is.mayMove && is.backup && !is.spare,
   ],
   ['status', /--existing/, 'an outage and another cluster', (is) => is.mayMove && is.spare?.status === 'available'],
-  ['status', /Nothing to do/, 'served clients and a backup', (is) => is.isServed && is.backup],
+  ['status', /Nothing to do/, 'a writable cache and a backup', (is) => is.isServed && is.backup],
   ['status', /--timeout/, 'a failed read', (is) => !is.isAllRead],
-  ['ready', /delete it/, 'that clients are served by another cluster', (is) => is.isServed && is.spare],
-  ['ready', /Fail back to the home Region/, 'a cluster at home', (is) => is.isAllRead && is.spare],
-])('whatever it reads, gdf %s says %s only if it has seen %s', (command, words, _, isShown) => {
+  ['ready', /delete it/, 'that clients use another cluster', (is) => is.isServed && is.spare],
+  ['ready', /Fail back to the home Region/, 'a cluster in the home Region', (is) => is.isAllRead && is.spare],
+])('for any input, gdf %s prints %s only if it has observed %s', (command, words, _, isShown) => {
   const saying = advised.filter((each) => words.test(each[command]));
   expect(saying.length).toBeGreaterThan(0);
   expect(saying.find((each) => !isShown(each))).toBeUndefined();
 });
 
-test('if gdf reads nothing of a cache, it offers a longer timeout than it had', () => {
+test('if gdf cannot read anything about a cache, it suggests a longer timeout', () => {
   const text = textOf(cacheStatusLines(reading({ ...lost, backup: dark }, lost), ' --timeout 20'));
   expect(text).toMatch(/could not determine which cluster.*status catalog --timeout 40\n/s);
 });
 
-test('gdf ready names the outage of a cache, and leads to gdf status', () => {
+test('gdf ready reports a cache outage and refers to gdf status', () => {
   expect(outageLines(reading(), '')).toEqual([]);
   expect(textOf(outageLines(reading({}, notes({ outage })), ' --sandbox'))).toMatch(
     /^catalog: Clients cannot write: writes to us-east-1 have been failing .*\n.*gdf status catalog --sandbox$/,
@@ -342,12 +342,12 @@ test('gdf ready names the outage of a cache, and leads to gdf status', () => {
 test.each([
   ['invalid text', true, {}],
   ['a SecureString', false, { isEncrypted: true }],
-] as const)('people are told to wait for the repair of %s: %s', (_, isRepaired, more) => {
+] as const)('the user is told to wait for the repair of %s: %s', (_, isRepaired, more) => {
   const published = { outcome: 'unknown', detail: 'not valid', garbled: true, ...more } as const;
   expect(todoOf(reading({}, { published })).includes('Once it is repaired')).toBe(isRepaired);
 });
 
-test('the JSON of a cache does not say that its clients can write, because `clients` leaves out the services', () => {
+test("a cache's JSON does not claim that its clients can write, because `clients` excludes the services", () => {
   const read = reading();
   const cache = { ...read.cache, ecsServices: { [read.cache.home]: [{ cluster: 'production', service: 'web' }] } };
   expect(cacheStatusData({ ...read, cache }).clients).toEqual({

@@ -11,11 +11,8 @@ test.each([
   [true, [withMode], undefined],
   [undefined, [without], undefined],
   [true, [region(undefined), dark], undefined],
-])(
-  'gdf ready objects to clusterMode only if a published endpoint contradicts it (%#)',
-  (clusterMode, regions, remedy) => {
-    expect(onWrongClusterMode({ path: 'backups.carts', clusterMode, regions })).toEqual(
-      remedy ? [expect.stringMatching(`^backups.carts.clusterMode: .*${remedy}$`)] : [],
-    );
-  },
-);
+])('gdf ready flags clusterMode only if a published endpoint contradicts it (%#)', (clusterMode, regions, remedy) => {
+  expect(onWrongClusterMode({ path: 'backups.carts', clusterMode, regions })).toEqual(
+    remedy ? [expect.stringMatching(`^backups.carts.clusterMode: .*${remedy}$`)] : [],
+  );
+});

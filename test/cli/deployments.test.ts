@@ -36,7 +36,7 @@ test.each([
   [undefined, 'shop'],
   ['shop', 'shop'],
   ['staging', 'staging'],
-])('in a folder with several configurations, --deployment %s takes that of %s', async (deployment, name) => {
+])('in a folder with several configurations, --deployment %s selects the one for %s', async (deployment, name) => {
   expect(await chosenConfig({ deployment })).toMatchObject({ name });
 });
 
@@ -44,11 +44,11 @@ test.each([
   [{ deployment: 'other' }, 'failover.config.json belongs to the deployment shop'],
   [{ deployment: 'copied' }, 'failover.copied.config.json belongs to the unnamed deployment'],
   [{ deployment: 'shop', config: 'failover.staging.config.json' }, 'belongs to the deployment staging'],
-])('gdf never takes the configuration of another deployment than %j', async (choice, line) => {
+])('gdf never uses a configuration for a different deployment than %j', async (choice, line) => {
   await expect(chosenConfig(choice)).rejects.toThrow(line);
 });
 
-test('without the option, gdf says which deployment it takes, and names the other files', () => {
+test('without the option, gdf reports which deployment it is using and lists the other files', () => {
   expect(deploymentNotice(staging, {})).toEqual([
     'Using only the deployment staging. This folder also contains failover.copied.config.json.',
   ]);
@@ -57,23 +57,23 @@ test('without the option, gdf says which deployment it takes, and names the othe
   );
 });
 
-test('an export names what the last one protected, and it does not', () => {
+test('an export lists what the previous export protected but it does not', () => {
   expect([demo, staging].map((config) => droppedFrom(folder, config))).toEqual([[], ['sessions', 'catalog']]);
 });
 
-test('an export does not overwrite that of another deployment', () => {
+test("an export does not overwrite another deployment's export", () => {
   refuseOtherDeployment(folder, demo);
   expect(() => refuseOtherDeployment(folder, staging)).toThrow('contains the export of the unnamed deployment');
 });
 
 test.each(['', 'Staging', 'pre-prod', '1st', 'thirteenchars', 'failover2', 'awsprod', 'ssm'])(
-  'a deployment cannot have the name %j',
+  'a deployment cannot be named %j',
   (name) => expect(() => defineConfig({ ...demo, name })).toThrow(/^name: expected [^\n]+$/),
 );
 
 const adviceIn = (deployment: Config): string =>
   [
-    // A function gets the ARN of its execution from AWS, and the test page its alarm from the configuration.
+    // A function gets its execution ARN from AWS, and the test page gets its alarm name from the configuration.
     ...allPages.map(([, page]) =>
       renderPage(page, deployment).body.replace(/\S*arn:aws:states:\S+|using the \S+ alarm/g, ''),
     ),
@@ -81,7 +81,7 @@ const adviceIn = (deployment: Config): string =>
     ...Object.keys(errors).map((name) => print(deployment, remedyOf(name) ?? '')),
   ].join('\n');
 
-test('all advice is directed to its deployment, and gdf accepts its commands', async () => {
+test('all advice targets its own deployment, and gdf accepts its commands', async () => {
   const [advice, directed] = [adviceIn(demo), adviceIn(staging)];
   expect(misdirectedIn(advice).length).toBeGreaterThan(20);
   expect(misdirectedIn(directed)).toEqual([]);
@@ -100,11 +100,11 @@ test.each([
   [[], ['ldgnf-test', 'ldgnf-carts']],
   [['test'], ['ldgnf-test']],
   [['ldgnf-test'], ['ldgnf-test']],
-])('gdf init %j takes %j', (typed, ids) => {
+])('gdf init %j selects %j', (typed, ids) => {
   expect(selected(typed).found.map(({ id }) => id)).toEqual(ids);
 });
 
-test('gdf init refuses a named datastore that is unknown, or of another deployment', () => {
+test('gdf init rejects a datastore name that is unknown or belongs to another deployment', () => {
   expect(() => selected(['tset'])).toThrow('test');
   expect(() => selected(['test', 'sessions'])).toThrow('sessions belongs to the unnamed deployment');
 });

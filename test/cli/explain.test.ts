@@ -23,18 +23,18 @@ import { runGdf } from './run-gdf.ts';
 const entries = readEntries();
 const titles = (typed: string) => lookUp(entries, typed).map(({ title }) => title);
 
-test('each problem is explained, also with the suffix of its name', () => {
+test('each problem is explained, with or without a suffix on its name', () => {
   for (const reason of Object.keys({ ...differences, ...findings, ...restoreFindings }).map(reasonOf))
     for (const suffix of [undefined, 'us-east-1', 'false epoch'])
       expect(titles(nameOf({ reason, of: suffix }))).toContain(sectionOf(reason));
 });
 
-test('each guard, hold and error is explained, in any case', () => {
+test('each guard, hold and error is explained, regardless of case', () => {
   for (const name of [...Guard.options, ...HoldName.options, ...Object.keys(errors)])
     for (const typed of [name, name.toLowerCase(), name.toUpperCase()]) expect(titles(typed)[0]).toBe(name);
 });
 
-test('each error that a workflow names, and each situation, is explained', () => {
+test('each workflow error and each situation is explained', () => {
   const named = globSync('state-machines/*.json').flatMap((file) =>
     [...readFileSync(file, 'utf8').matchAll(/"Error(?:Equals)?": (\[[^\]]*\]|"[^"]*")/g)].flatMap(([, json = '']) =>
       JSON.parse(json),
@@ -45,7 +45,7 @@ test('each error that a workflow names, and each situation, is explained', () =>
   for (const name of Object.keys(situations)) expect(titles(name)).toContain('Situations');
 });
 
-test('each alarm is explained, also by its full name and its ARN', () => {
+test('each alarm is explained, including by its full name and ARN', () => {
   const prefixes = [
     '',
     'failover-',
@@ -62,7 +62,7 @@ test('the first words of each subject are explained', () => {
     expect(titles(prefix)).toContain(prefix.split(/[:,]/)[0]);
 });
 
-test.each(allPages)('the subject and the last line of the page on %s can be pasted', (_, page) => {
+test.each(allPages)('the subject and last line of the page for %s can be pasted', (_, page) => {
   const { subject, body } = messageOf(page);
   expect(subject.startsWith(String(titles(subject)[0]))).toBe(true);
   expect(titles(String(body.split('\n').at(-1)))).toEqual([...new Set(page.about)]);
@@ -78,7 +78,7 @@ test('each heading that the code links to is explained', () => {
   for (const heading of named) expect(titles(heading)).toContain(heading);
 });
 
-test('each link of a released page is explained', () => {
+test('each link in a released page is explained', () => {
   for (const anchor of releasedAnchors) expect(titles(`docs/runbook.md#${anchor}`)).toHaveLength(1);
 });
 
@@ -111,17 +111,17 @@ test.each([
   ['OOM', /but these sections mention it: .*CacheFull/],
   ['???', /explain lists the names/],
   ['x\n'.repeat(5000), /^.{100,300}$/],
-])('a name that does not exist gets one line: %#', (typed, line) => {
+])('an unknown name produces a one-line error: %#', (typed, line) => {
   expect(() => titles(typed)).toThrow(line);
 });
 
-test('only the start of a very long text is read, and the refusal gives its whole length', () => {
+test('only the start of a very long argument is read, and the error gives its full length', () => {
   const long = 'x'.repeat(100_000);
   expect(titles(`StandbyDown ${long}`)).toEqual(['StandbyDown']);
   expect(() => titles(`${long} StandbyDown`)).toThrow(/called 'x{100}… 100012 characters in total'/);
 });
 
-test('no Markdown is left in any entry, and each of its links leads somewhere', () => {
+test('entries contain no leftover Markdown, and all their links resolve', () => {
   const prose = entries
     .flatMap((entry) => entryLines(entry, { entries, found: [entry], flags: '' }))
     .flatMap((line) => (typeof line === 'object' && 'code' in line ? [] : [rendered(line, false)]));
@@ -134,7 +134,7 @@ test('no Markdown is left in any entry, and each of its links leads somewhere', 
   }
 });
 
-test('a narrow terminal gets the break-glass block byte for byte, and the prose within its width', async () => {
+test('in a narrow terminal, the break-glass block is printed byte for byte and the prose is wrapped', async () => {
   const [block] = codeUnder(pageOf('docs/runbook.md'), 'Break glass');
   const { out, err, status } = await runGdf(['explain', 'break', 'glass'], { TYPED: '', COLUMNS: '70' });
   const [before = '', after] = out.split(`\n${block}`);
@@ -142,11 +142,11 @@ test('a narrow terminal gets the break-glass block byte for byte, and the prose 
   expect(before.split('\n').filter((line) => line.length > 70)).toEqual([]);
 });
 
-test('a checkout with the line ends of Windows gives the same commands', () => {
+test('a checkout with Windows line endings prints the same commands', () => {
   expect(sectionsOf(pageOf('docs/runbook.md').text.replaceAll('\n', '\r\n'))).toEqual(readSections('runbook.md'));
 });
 
-test('gdf explain reads no configuration, and prints JSON', async () => {
+test('gdf explain does not read a configuration, and can print JSON', async () => {
   const { out, status } = await runGdf(['--config', 'missing.ts', '--sandbox', 'explain', 'runatwork', '--json']);
   const text = expect.stringMatching(/^RunAtWork\n\nA run is stuck/);
   const link = 'docs/runbook.md#runatwork';
@@ -156,7 +156,7 @@ test('gdf explain reads no configuration, and prints JSON', async () => {
   ]);
 });
 
-test('without a name it lists the names, and the shell completes them', async () => {
+test('without an argument, gdf explain lists the names, and the shell completes them', async () => {
   const [list, completion, wrong] = await Promise.all([
     runGdf(['explain']),
     runGdf(['complete', '--', 'explain', 'Roles']),
@@ -167,7 +167,7 @@ test('without a name it lists the names, and the shell completes them', async ()
   expect(wrong).toEqual({ status: 2, out: '', err: expect.stringMatching(/^gdf: .* did you mean RolesUnclear\?\n$/) });
 });
 
-test('gdf names gdf explain, unless the configuration has the address of a runbook', () => {
+test('gdf refers to gdf explain unless the configuration has a runbook URL', () => {
   expect(whereToRead({ account: '1' }, 'RolesUnclear')).toBe('script/gdf explain RolesUnclear');
   expect(whereToRead({ account: '1', name: 'x' }, 'Break glass')).toBe('script/gdf explain break-glass --deployment x');
   expect(whereToRead({ account: '1', runbook: 'https://wiki/r' }, 'Break glass')).toBe('https://wiki/r#break-glass');

@@ -53,7 +53,7 @@ const hashOf = (folder: string): string => {
   return known;
 };
 
-/** The resources of each stack, with a hash of each function's code in place of where it is. */
+/** Each stack's resources, with a hash of each function's code instead of its location. */
 const deployed = ({ stacks, assets }: Assembly) =>
   Object.fromEntries(
     stacks.map(({ name, region, template: { Resources, Outputs } }) => [
@@ -64,13 +64,13 @@ const deployed = ({ stacks, assets }: Assembly) =>
     ]),
   );
 
-test('the sandbox finds in an export the resources and the code of cdk synth, and nothing of cdk bootstrap', async () => {
+test('an export has the same resources and code as cdk synth, and does not depend on cdk bootstrap', async () => {
   expect(deployed(readAssembly(await assemblyOf(config, exported)))).toEqual(deployed(readAssembly(directory)));
   for (const { template } of index.stacks) expect(String(files.get(template))).not.toMatch(/hnb659fds|Bootstrap/);
   await expect(assemblyOf({ ...config, pageTo: [] }, exported)).rejects.toThrow('a different configuration');
 });
 
-/** The files in the only zip of an export. */
+/** The files in an export's only zip. */
 const unzipped = (these: Files) => {
   const zips = [...these].flatMap(([file, content]) => (file.endsWith('.zip') ? [content] : []));
   expect(zips.map(({ length }) => length <= 2_000_000)).toEqual([true]);
@@ -79,7 +79,7 @@ const unzipped = (these: Files) => {
   );
 };
 
-test('an export has one zip of at most 2 MB, in which a changed setting changes only config.json', async () => {
+test('an export has one zip of at most 2 MB, in which changing a setting only changes config.json', async () => {
   const changed = { ...config, tags: { team: 'cache' } };
   const [before, after] = [unzipped(files), unzipped(exportOf(await synthesise(changed), changed).files)];
   expect([...after.keys()]).toEqual([...before.keys()]);
@@ -87,7 +87,7 @@ test('an export has one zip of at most 2 MB, in which a changed setting changes 
   expect(String(after.get('config.json'))).toBe(`${JSON.stringify(changed, undefined, 2)}\n`);
 });
 
-test('an export replaces and removes the files of the last one, and no others', () => {
+test("an export only replaces and removes the previous export's files", () => {
   const functions = ['functions/01.zip', 'functions/02.zip'];
   const old = { name: 'old', region: 'us-east-1', template: 'templates/old.json', functions, after: [] };
   const others = ['main.tf', 'README.md', 'templates/mine.json', 'functions/abc.zip'];
@@ -99,7 +99,7 @@ test('an export replaces and removes the files of the last one, and no others', 
   expect(changesIn(folder, files)).toEqual({ write: [], remove: [] });
 });
 
-test('an export warns if compact is not as in the last one', () => {
+test('an export warns if compact differs from the previous export', () => {
   const folder = path.join(root, 'layout');
   const warnings = () =>
     [undefined, false, true].map((compact) => onOtherLayout(folder, { ...config, compact })?.split('.')[0]);
@@ -110,14 +110,14 @@ test('an export warns if compact is not as in the last one', () => {
   expect(warnings()).toEqual(['The previous export had compact on', 'The previous export had compact on', undefined]);
 });
 
-test('an export writes nothing if a file of somebody else has the name of one of its own', () => {
+test('an export writes nothing if it would overwrite a file that it does not own', () => {
   write(`taken/${moduleFile}`, 'mine');
   expect(() => exportTo('taken')).toThrow(`${moduleFile} already exists and is not part of a previous export`);
   expect(() => exportTo(`taken/${moduleFile}`)).toThrow('--to: cannot export to');
   expect(globSync('**', { cwd: path.join(root, 'taken') }).filter((file) => file !== '.')).toEqual([moduleFile]);
 });
 
-test('an export replaces a link, and leaves the file that it leads to', () => {
+test('an export replaces a symlink without touching its target', () => {
   const link = path.join(exportTo('linked'), moduleFile);
   write('elsewhere.tf', 'mine');
   rmSync(link);
@@ -127,7 +127,7 @@ test('an export replaces a link, and leaves the file that it leads to', () => {
   expect(changesIn(folder, files).write).toEqual([]);
 });
 
-test('an export has a .gitattributes for its text files, and never changes one that exists', () => {
+test('an export includes a .gitattributes for its text files, but never changes an existing one', () => {
   spawnSync('git', ['init', '-q', exported]);
   const texts = [...files.keys()].filter((file) => !file.endsWith('.zip'));
   const { stdout } = spawnSync('git', ['check-attr', 'eol', ...texts], { cwd: exported, encoding: 'utf8' });
@@ -137,14 +137,14 @@ test('an export has a .gitattributes for its text files, and never changes one t
   expect(readFileSync(path.join(exportTo('attributes'), attributesFile), 'utf8')).toBe('mine');
 });
 
-test('a template is indented as long as it has at most 1,000,000 bytes with that', () => {
+test('a template is indented as long as it stays within 1,000,000 bytes', () => {
   for (const { template } of index.stacks) expect(String(files.get(template))).toMatch(/^{\n {2}"/);
   const Description = 'é'.repeat(499_988);
   expect(templateBytes({ Description })).toHaveLength(1_000_000);
   expect(String(templateBytes({ Description: `${Description}.` }))).toMatch(/^{"Description":"/);
 });
 
-test('a change of nothing but the revision changes an output of each stack, so CloudFormation takes it', () => {
+test('changing only the revision changes an output in each stack, so CloudFormation applies the update', () => {
   for (const { template } of index.stacks) {
     const { Parameters, Outputs } = JSON.parse(String(files.get(template)));
     expect(Parameters.Revision).toHaveProperty('Default');
@@ -160,14 +160,17 @@ case $2 in
   *) echo "aws $*" ;;
 esac`;
 
-/** Runs the script with an `aws` that answers questions from variables, and notes the arguments of other calls. */
+/**
+ * Runs the script with a fake `aws` that responds to queries from environment variables and records the arguments of
+ * other calls.
+ */
 const deploy = (args: string[], answers = {}, folder = exported) => {
   write('bin/aws', noting, 0o755);
   const env = { PATH: `${path.join(root, 'bin')}:/usr/bin:/bin`, ACCOUNT: config.account, ...answers };
   return spawnSync(path.join(folder, scriptFile), args, { env, encoding: 'utf8' });
 };
 
-test('the script deploys the copies first, or only the named stack, and only into the account of the configuration', () => {
+test('the script deploys the backup copies first, or only the named stack, and only to the configured account', () => {
   const stacksIn = (text: string) =>
     [...text.matchAll(/deploy --region (\S+) --stack-name (\S+)/g)].map(([, , name]) => name);
   const all = stacksIn(deploy([]).stdout);
@@ -187,11 +190,11 @@ test.each([
   ['ROLLBACK_FAILED', ['delete-stack', 'wait', 'deploy']],
   ['UPDATE_ROLLBACK_COMPLETE', ['deploy']],
   ['UPDATE_ROLLBACK_FAILED', ['deploy']],
-])('the script deletes only a stack that was never created: %s', (STATUS, calls) => {
+])('the script only deletes a stack that was never created: %s', (STATUS, calls) => {
   expect(deploy(['failover-us-west-2'], { STATUS }).stdout.match(/(?<=aws cloudformation )\S+/g)).toEqual(calls);
 });
 
-test('the script names a datastore that has left the configuration, and deploys', () => {
+test('the script reports a datastore that was removed from the configuration, and deploys', () => {
   const FUNCTIONS = ['sessions', 'carts'].map(names.touchCache).join('\t');
   expect(deploy([], { FUNCTIONS })).toMatchObject({
     status: 0,
@@ -199,7 +202,7 @@ test('the script names a datastore that has left the configuration, and deploys'
   });
 });
 
-test('the script replaces another configuration only if --remove names each of its datastores', () => {
+test('the script only replaces another configuration if --remove lists each of its datastores', () => {
   const touched = ['carts', 'session'].map(names.touchCache);
   const answers = { FUNCTIONS: [namesIn(config).reconcile, ...touched].join('\t') };
   const refused = deploy([], answers);
@@ -214,11 +217,11 @@ test.each([
   ['(ValidationError) Stack with id failover-us-west-2 does not exist', 0, /^$/],
   ['(AccessDenied) not authorized', 0, /cannot check whether failover-us-west-2 has other datastores/],
   ['(Throttling) Rate exceeded', 1, /Rate exceeded/],
-])('what the script does if it cannot list the resources of a stack: %s', (ERROR, status, stderr) => {
+])("the script handles a failure to list a stack's resources: %s", (ERROR, status, stderr) => {
   expect(deploy(['failover-us-west-2'], { ERROR })).toMatchObject({ status, stderr: expect.stringMatching(stderr) });
 });
 
-test("the script gives the code's bucket the tags of the configuration, and touches no tags if there are none", () => {
+test('the script applies the configured tags to the code bucket, and leaves tags alone if there are none', () => {
   write(`tagged/${scriptFile}`, deployScript({ ...config, tags: { 'cost center': '$1' } }, index.stacks), 0o755);
   expect(deploy([], {}, path.join(root, 'tagged')).stdout).toContain(
     '--tagging {"TagSet":[{"Key":"cost center","Value":"$1"}]}\n',
@@ -226,7 +229,7 @@ test("the script gives the code's bucket the tags of the configuration, and touc
   expect(deploy([]).stdout).not.toContain('tagging');
 });
 
-/** The environment of conda-forge that has `opentofu` and the provider. The test downloads nothing. */
+/** The conda-forge environment that has `opentofu` and the provider. The test does not download anything. */
 const tofu = pathOf('tofu');
 const environment = tofu && path.join(realpathSync(tofu), '../..');
 const withTofu = tofu && existsSync(providersIn(environment)) ? test : test.skip;

@@ -10,7 +10,7 @@ import { gdfVerbs } from '../../functions/contract/gdf-verbs.ts';
 const shown = (width: number, ...lines: readonly Line[]): readonly string[] =>
   lines.flatMap((line) => fitted(line, width)).map((line) => rendered(line, false));
 
-test('a long line goes on below, further in, and keeps a figure with its unit', () => {
+test('a long line wraps with a hanging indent and keeps a number with its unit', () => {
   expect(shown(32, '  No data has arrived here for 26 s, so gdf cannot say what is lost.')).toEqual([
     '  No data has arrived here for',
     '    26 s, so gdf cannot say what',
@@ -27,13 +27,13 @@ test.each([
   'export SSL_CERT_FILE=/tmp/gdf-1/ca.pem NODE_EXTRA_CA_CERTS=/tmp/gdf-1/ca.pem',
   "sh 'infra/my stacks/gdf-deploy.sh'",
   'sh infra/stacks/failover/gdf-deploy.sh',
-])('%s gets a line of its own, without the punctuation after it', (command) => {
+])('%s gets its own line, without the trailing punctuation', (command) => {
   expect(shown(30, `Run this: ${command}. Then wait.`)).toEqual(['Run this:', `  ${command}`, '  Then wait.']);
   expect(shown(200, `If it lasts, see ${command}`)).toEqual(['If it lasts, see', `  ${command}`]);
   expect(shown(30, `  ${command}`)).toEqual([`  ${command}`]);
 });
 
-test('a command inside a sentence stays in it, in one piece', () => {
+test('a command inside a sentence stays inline and is not broken', () => {
   expect(shown(24, 'Follow it with `gdf status`, or did you mean gdf plan?')).toEqual([
     'Follow it with',
     '  `gdf status`, or did',
@@ -41,21 +41,21 @@ test('a command inside a sentence stays in it, in one piece', () => {
   ]);
 });
 
-test('JSON stays in one piece, because a line break inside a string would make a copy invalid', () => {
+test('JSON is never broken, because a line break inside a string would make a copy invalid', () => {
   const json = '{"datastore":"sessions","reason":"YOUR REASON"}';
   expect(shown(30, `Start it with ${json}`)).toEqual(['Start it with', `  ${json}`]);
 });
 
-test('the text between two pieces of code can be broken, and the second piece cannot', () => {
+test('the text between two code spans can wrap, but the second span cannot', () => {
   expect(shown(24, '`a` is one of them, see `gdf status`')).toEqual(['`a` is one of them, see', '  `gdf status`']);
   expect(shown(20, '`a` is one of them, and so is `b`')).toEqual(['`a` is one of them,', '  and so is `b`']);
 });
 
-test('every command of gdf is known as one', () => {
+test('every gdf command is recognised as a command', () => {
   expect(gdfVerbs).toEqual(commands.map((command) => command.name()));
 });
 
-test('the last cell of a row wraps in its column, and a word that is too long for the column moves left', () => {
+test("a row's last cell wraps within its column, and a word that is too long for the column moves left", () => {
   const host = 'sessions-usw2.ng.0001.usw2.example.com';
   expect(shown(40, ...columns([['DNS record', `since a minute ago, the record points to ${host}`]]))).toEqual([
     'DNS record  since a minute ago, the',
@@ -64,7 +64,7 @@ test('the last cell of a row wraps in its column, and a word that is too long fo
   ]);
 });
 
-test('the columns that a terminal has no room for go below their row', () => {
+test('columns that do not fit in the terminal move below their row', () => {
   const rows = [
     ['us-east-1', 'not responding'],
     ['us-west-2', 'SECONDARY', '', 'us-east-1 (epoch 1)'],
@@ -79,12 +79,12 @@ test('the columns that a terminal has no room for go below their row', () => {
   ]);
 });
 
-test('a style goes on after a break', () => {
+test('a style continues after a line break', () => {
   const lines = fitted(['a ', { text: 'red words', style: 'bad' }], 7).map((line) => rendered(line, true));
   expect(lines).toEqual(['a \x1b[31mred\x1b[39m', '  \x1b[31mwords\x1b[39m']);
 });
 
-test('no word is lost or broken, and only a single word is ever wider than the terminal', () => {
+test('no word is lost or split, and only a single word can be wider than the terminal', () => {
   const words = fc.array(fc.stringMatching(/^[A-Z:/.-]{1,50}$/), { minLength: 1, maxLength: 30 });
   fc.assert(
     fc.property(words, fc.integer({ min: 20, max: 120 }), (all, width) => {
@@ -96,8 +96,8 @@ test('no word is lost or broken, and only a single word is ever wider than the t
 });
 
 test.each([
-  ['a terminal gets its width', true, 'one two\n  three\n'],
-  ['a pipe gets each line whole', false, 'one two three\n'],
+  ['output to a terminal is wrapped', true, 'one two\n  three\n'],
+  ['output to a pipe is not wrapped', false, 'one two three\n'],
 ])('%s', (_, isTTY, expected) => {
   const written: unknown[] = [];
   writeTo({ isTTY, columns: 10, hasColors: () => false, write: (text) => written.push(text) > 0 })('one two three');
@@ -120,12 +120,12 @@ test.each([
   );
 });
 
-test('the help of each command fits 80 columns', () => {
+test("each command's help fits in 80 columns", () => {
   const lines = [program, ...commands].flatMap((command) => command.helpInformation().split('\n'));
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
 });
 
-test('the help begins with the commands for an outage, and has every command in a group', () => {
+test('the help starts with the outage commands and puts every command in a group', () => {
   const lines = program.helpInformation().split('\n');
   expect(lines.slice(2, 4)).toEqual(['In an outage:', expect.stringMatching(/^ {2}status /)]);
   expect(lines.filter((line) => line.endsWith(':'))).toEqual(Object.keys(groups).map((heading) => `${heading}:`));

@@ -9,7 +9,7 @@ import { eventually } from '../support/eventually.ts';
 import { east, look, settledWorld, stop, west } from '../support/world.ts';
 import { runGdf } from './run-gdf.ts';
 
-/** The command line on real servers, as docs/cli.md shows it. */
+/** The CLI on real servers, as shown in docs/cli.md. */
 let world: World;
 beforeAll(async () => {
   world = await settledWorld();
@@ -19,14 +19,14 @@ afterAll(() => stop(world));
 const sandbox = () => ({ GDF_SANDBOX: '1', GDF_PORT: new URL(world.endpoint).port });
 const gdf = (...args: string[]) => runGdf(args, sandbox());
 
-test('gdf status says that clients can write, and names the primary', async () => {
+test('gdf status reports that clients can write and identifies the primary', async () => {
   const { out, status } = await gdf('status', 'sessions', '--timeout', '60');
   expect(out).toMatch(/Clients can write: a test write to us-east-1 succeeded/);
   expect(status).toBe(0);
   expect(out).toMatch(/us-east-1 +PRIMARY/);
 });
 
-test('gdf ready --page has each Region send a page and an alarm', async () => {
+test('gdf ready --page makes each Region send a page and an alarm', async () => {
   const before = world.history.entries.length;
   expect(await gdf('ready', '--page', '--by', 'ada')).toMatchObject({
     status: 0,
@@ -37,7 +37,7 @@ test('gdf ready --page has each Region send a page and an alarm', async () => {
   expect(tests.map(({ region }) => region).toSorted()).toEqual([east, east, west, west]);
 });
 
-test('gdf status says that a dark Region does not answer, and still shows the other one', async () => {
+test('gdf status reports an unreachable Region as not responding, and still shows the other Region', async () => {
   world.blackout(east);
   const { out, status } = await gdf('status', 'sessions');
   world.heal(east);
@@ -45,7 +45,7 @@ test('gdf status says that a dark Region does not answer, and still shows the ot
   expect(out).toMatch(/us-east-1 +not responding\n +us-west-2 +SECONDARY/);
 });
 
-test('gdf pause turns automation off in every Region, and gdf resume turns it on again', async () => {
+test('gdf pause turns automation off in every Region, and gdf resume turns it back on', async () => {
   const paused = await gdf('pause', 'sessions', '--until', '2h', '--by', 'ada');
   expect(paused).toMatchObject({ status: 0, out: expect.stringMatching(/us-east-1 .*off.*ada.*\nus-west-2 .*off/) });
   const shorter = await gdf('pause', 'sessions', '--until', '1h', '--by', 'bob');
@@ -61,7 +61,7 @@ let proxy: RunningProxy | undefined;
 let application: Redis | undefined;
 afterAll(() => Promise.all([application?.disconnect(), proxy?.stop()]));
 
-test('an ordinary client writes to the sandbox through the files of gdf proxy', async () => {
+test('a standard client writes to the sandbox through the proxy that gdf proxy configures', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'gdf-proxy-'));
   const { out } = await gdf('proxy', '--to', folder, '--timeout', '60');
   expect(out).toContain(`\n  haproxy -f ${folder}/haproxy.cfg\n`);
@@ -72,7 +72,7 @@ test('an ordinary client writes to the sandbox through the files of gdf proxy', 
   expect(await application.incr('visits')).toBe(1);
 });
 
-test('gdf switchover ends after the dry run if people type anything but the name of the datastore', async () => {
+test('gdf switchover stops after the dry run if the user types anything but the datastore name', async () => {
   await look(world, [east, west]);
   const before = world.history.entries.length;
   expect(await runGdf(['switchover', 'sessions'], { ...sandbox(), TYPED: 'yes' })).toMatchObject({
@@ -84,7 +84,7 @@ test('gdf switchover ends after the dry run if people type anything but the name
   expect(world.elasticache.writer('ldgnf-sessions')?.region).toBe(east);
 });
 
-test('gdf switchover shows the dry run, moves the primary, and says that nothing was lost', async () => {
+test('gdf switchover shows the dry run, moves the primary, and reports that nothing was lost', async () => {
   await look(world, [east, west]);
   const { out, err, status } = await gdf('switchover', 'sessions', '--yes');
   expect(err).toMatch(/Would call elasticache:FailoverGlobalReplicationGroup/);
@@ -97,7 +97,7 @@ test('the same client writes to the new primary', async () => {
   expect(await application?.incr('visits')).toBe(2);
 });
 
-test('without a terminal, gdf failover starts nothing unless --yes is given', async () => {
+test('without a terminal, gdf failover does not start a run unless --yes is given', async () => {
   const before = world.history.entries.length;
   expect(await gdf('failover', 'sessions')).toMatchObject({
     status: 2,

@@ -11,22 +11,22 @@ test.each([
   ['--help status', 'status --help'],
   ['--version status', '--version'],
   ['--sandbox -h', '-h'],
-])('gdf %s is read as gdf %s', (typed, read) => {
+])('gdf %s is interpreted as gdf %s', (typed, read) => {
   expect(withCommandFirst(typed.split(' '), commands).join(' ')).toBe(read);
 });
 
-test('a usual word for a command leads to that command, not to its opposite', () => {
+test('a common synonym for a command suggests that command, not its opposite', () => {
   expect(onSynonym('unpause')).toMatch(/Did you mean .*gdf resume\?/);
   expect(onSynonym('reject')).toContain('gdf approve --decline');
   expect(onSynonym('statsu')).toBeUndefined();
 });
 
-test('a refusal repeats only the start of a long argument', () => {
+test('an error repeats only the start of a long argument', () => {
   const long = 'x'.repeat(100_000);
   for (const args of [['--reason', long], [`--reason=${long}`]])
     expect(withShortEchoes(`'${long}' is invalid`, args)).toBe(`'${'x'.repeat(40)}… (100000 characters)' is invalid`);
 });
 
-test('gdf --version prints the version of the package', async () => {
+test('gdf --version prints the package version', async () => {
   expect(await runGdf(['--version'])).toEqual({ status: 0, out: expect.stringMatching(/^\d+\.\d+\.\d+\n$/), err: '' });
 });

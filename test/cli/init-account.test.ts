@@ -15,9 +15,9 @@ interface Account {
   readonly shards?: number;
   /** The names of the Lambda functions in each Region. */
   readonly functions?: readonly string[];
-  /** The deployment of those functions, if it has a name. */
+  /** The name of those functions' deployment, if it has one. */
   readonly owner?: string;
-  /** The code and the message of an error for a call. */
+  /** Returns the error code and message for a call. */
   readonly refuse?: (call: { region: string; service: string; action: string }) => readonly string[] | undefined;
 }
 
@@ -70,7 +70,7 @@ const route53 = (url: string, records: NonNullable<Account['records']>): string 
   return tag('Response ResourceRecordSets', ...sets);
 };
 
-/** One function on each page. */
+/** One function per page. */
 const lambda = (url: string, { functions = [], owner }: Account): string => {
   const page = Number(/Marker=(\d+)/.exec(url)?.[1] ?? 0);
   return JSON.stringify({
@@ -114,7 +114,7 @@ const init = async ({ records = [], shards = 1, functions, owner, refuse }: Acco
   }
 };
 
-test('gdf init takes the one plain record of the primary, despite throttling, and names its choices', async () => {
+test('gdf init selects the only simple DNS record for the primary despite throttling, and reports its choices', async () => {
   let asked = 0;
   const { status, err, written } = await init({
     records: [
@@ -143,7 +143,7 @@ test('gdf init takes the one plain record of the primary, despite throttling, an
     expect(err).toMatch(line);
 });
 
-test('gdf init names what a deployed configuration protects and the new one does not, and advises no deployment', async () => {
+test('gdf init lists what the deployed configuration protects but the new one does not, and does not suggest deploying', async () => {
   const { status, err, written } = await init({
     functions: ['other', ...['sessions', 'catalog', 'carts'].map(names.touchCache)],
   });
@@ -154,7 +154,7 @@ test('gdf init names what a deployed configuration protects and the new one does
   expect(err).toContain('announcePrimary: not set');
 });
 
-test('gdf init leaves the choice between several records of the primary to the user', async () => {
+test('gdf init lets the user choose between several DNS records for the primary', async () => {
   const { status, err, written } = await init({
     records: [
       ['sessions', 'us-west-2'],
@@ -166,7 +166,7 @@ test('gdf init leaves the choice between several records of the primary to the u
   expect(err).toMatch(/several records .* sessions.example.internal .* west.example.internal/);
 });
 
-test('gdf init writes what it found, names what it could not read, and takes no denied Region as the witness', async () => {
+test('gdf init writes what it found, reports what it could not read, and does not choose a denied Region as the witness', async () => {
   const denial = (action: string, why = '') => [
     'AccessDenied',
     `User: ada is not authorized to perform: ${action} ${why}`,
@@ -199,7 +199,7 @@ test('gdf init writes what it found, names what it could not read, and takes no 
   ]);
 });
 
-test('gdf init counts a Region as searched only if it listed its Global Datastores', async () => {
+test('gdf init only counts a Region as searched if it could list its Global Datastores', async () => {
   const { status, err, written } = await init({
     refuse: ({ region, action }) =>
       action === 'DescribeGlobalReplicationGroups' && region !== 'eu-west-1' ? ['AccessDenied'] : undefined,
@@ -208,7 +208,7 @@ test('gdf init counts a Region as searched only if it listed its Global Datastor
   expect(err).toMatch(/its Global Datastore ldgnf-sessions could not be read.*; 1 of \d+ Regions could be searched/s);
 });
 
-test('gdf init --deployment writes a new deployment beside the others, and takes no datastore of theirs', async () => {
+test('gdf init --deployment writes a new deployment alongside the others, without taking any of their datastores', async () => {
   const [beside, taken] = await Promise.all([
     init({ functions: [names.touchCache('carts')] }, ['--deployment', 'trial']),
     init({ functions: [names.touchCache('sessions')], owner: 'shop' }),

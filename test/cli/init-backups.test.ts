@@ -17,7 +17,7 @@ const mirrored = [
 ];
 const plain = { [home]: [cache('catalog'), subnets('caches')] };
 
-test('gdf init writes a complete entry if the account shows everything, and ends with every cache and the cost', async () => {
+test('gdf init writes a complete entry if it can read everything, and ends by listing every cache and the cost', async () => {
   const others = {
     CacheClusters: [{ CacheClusterId: 'catalog-use1-b', Engine: 'memcached' }],
     ServerlessCaches: [{ ServerlessCacheName: 'jobs', Engine: 'memcached' }],
@@ -47,7 +47,7 @@ test('gdf init writes a complete entry if the account shows everything, and ends
   );
 });
 
-test('gdf init leaves open what the second Region lacks, or what it may not read, and says so', async () => {
+test('gdf init leaves placeholders for what the recovery Region lacks or what it cannot read, and reports them', async () => {
   const denied = ['DescribeUsers', 'DescribeUserGroups', 'DescribeCacheParameterGroups', 'kms'];
   const [empty, unread] = await Promise.all([
     init({ regions: { [home]: withIam }, denied: ['kms'] }, toAway),
@@ -71,7 +71,7 @@ test('gdf init leaves open what the second Region lacks, or what it may not read
   expect(unread.err.match(/^Could not read/gm)).toHaveLength(denied.length);
 });
 
-test('gdf init guesses neither among subnet groups, nor among security groups', async () => {
+test('gdf init does not guess between subnet groups or between security groups', async () => {
   const other = { SecurityGroups: { member: { SecurityGroupId: 'sg-00000002' } } };
   const [networks, groups] = await Promise.all([
     init({ regions: { ...plain, [away]: [subnets('a'), subnets('b')] } }, toAway),
@@ -87,7 +87,7 @@ test('gdf init guesses neither among subnet groups, nor among security groups', 
   });
 });
 
-test('gdf init asks for the second Region at a terminal, and leaves it open without one', async () => {
+test('gdf init prompts for the recovery Region in a terminal, and otherwise leaves a placeholder', async () => {
   const [asked, piped] = await Promise.all([
     init({ regions: plain, environment: { TYPED: away, COLUMNS: '100' } }),
     init({ regions: plain }),
@@ -97,7 +97,7 @@ test('gdf init asks for the second Region at a terminal, and leaves it open with
   expect(piped.err).toContain('--backup-region REGION');
 });
 
-test('each cache is backed up to a Region that is not its own', async () => {
+test('each cache is backed up to a Region other than its own', async () => {
   const regions = { ...plain, [away]: [cache('carts'), subnets('caches')] };
   const [both, one] = await Promise.all([
     init({ regions }, ['--backup-region', `${away},${home}`]),
@@ -115,7 +115,7 @@ const mixed = {
   [away]: [...datastore('sessions'), subnets('caches')],
 };
 
-test('beside a Global Datastore, even one that cannot be read, gdf init takes other caches only on request', async () => {
+test('if there is a Global Datastore, even an unreadable one, gdf init only includes other caches on request', async () => {
   const [usual, all, unread] = await Promise.all([
     init({ regions: mixed }),
     init({ regions: mixed }, ['--all', ...toAway]),
@@ -133,7 +133,7 @@ test('beside a Global Datastore, even one that cannot be read, gdf init takes ot
   expect(unread).toMatchObject({ status: 2, config: undefined });
 });
 
-test('gdf init sees what is deployed in the second Region', async () => {
+test('gdf init detects what is deployed in the recovery Region', async () => {
   const [own, foreign] = await Promise.all([
     init({ regions: plain, deployed: { [away]: ['carts'] } }, toAway),
     init({ regions: plain, deployed: { [away]: ['catalog', 'shop'] } }, toAway),
@@ -145,7 +145,7 @@ test('gdf init sees what is deployed in the second Region', async () => {
 test.each([
   ['none', 'no user has a password', []],
   ['a secret', 'any user has a password', [user('shop', 'password')]],
-])('beside an open default user, the login is %s if %s', async (login, _, others) => {
+])('with an open default user, auth is %s if %s', async (login, _, others) => {
   const here = [secured, subnets('caches'), user('default', 'no-password'), ...others];
   const { config } = await init({ regions: { [home]: here, [away]: mirrored } }, toAway);
   expect(config.backups.catalog.access.auth).toEqual(

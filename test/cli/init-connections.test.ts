@@ -11,7 +11,7 @@ const regions = {
 };
 const web = { cluster: 'production', service: 'web' };
 
-test('gdf init lists the services of both Regions that use an endpoint or a DNS record, and prints their change', async () => {
+test('gdf init lists the services in both Regions that use an endpoint or DNS record, and prints the change that they need', async () => {
   const { status, err, config } = await init({
     regions,
     records: { 'sessions.example.internal.': host },
@@ -29,7 +29,7 @@ test.each([
   ['failover.config.ts', []],
   ['failover.config.ts', ['--dry-run']],
   ['failover.config.json', ['--json']],
-])('no password of a task definition appears in %s %j, or in the output', async (file, options) => {
+])('passwords from task definitions do not appear in %s %j or in the output', async (file, options) => {
   const password = 'hunter2';
   const url = `redis://:${password}@${host}:6400/1`;
   const services = [
@@ -52,7 +52,7 @@ test.each([
   expect(`${out}${err}${written}`).not.toContain(password);
 });
 
-test('without the permissions for ECS and EC2, gdf init says so in a line each, and writes its file', async () => {
+test('without ECS and EC2 permissions, gdf init prints one line for each and still writes its file', async () => {
   const { status, err, config } = await init({ regions, denied: ['ListClusters', 'DescribeSecurityGroups'] });
   expect({ status, config }).toMatchObject({ status: 0, config: { datastores: { sessions: {} } } });
   expect(err.match(/^Could not read.*/gm)).toEqual([
@@ -62,7 +62,7 @@ test('without the permissions for ECS and EC2, gdf init says so in a line each, 
   expect(err).toContain('gdf could not check every group');
 });
 
-test('gdf init asks for a shared security group once, and prints the rule that it lacks', async () => {
+test('gdf init describes a shared security group only once, and prints its missing rule', async () => {
   const rule = (cidrIp: string) => ({
     ipProtocol: 'tcp',
     fromPort: 6000,
@@ -86,7 +86,7 @@ test('gdf init asks for a shared security group once, and prints the rule that i
   ]);
 });
 
-test('an unknown security group is filled in once, for the restored cluster and for the functions', async () => {
+test('an unknown security group only has to be filled in once for both the restored cluster and the functions', async () => {
   const account = { regions: { [home]: [cache('catalog'), subnets('caches')], [away]: [subnets('caches')] } };
   const { written = '' } = await init(account, toAway, 'failover.config.ts');
   const filledIn = written.replace('FILL IN', 'sg-2').replace(/^import .*/, 'const defineConfig = (config) => config;');
@@ -99,7 +99,7 @@ test.each([
   ['the IAM user of both members', [user('failover', 'iam'), user('west', 'iam')], { iam: { user: 'failover' } }],
   ['an IAM user to fill in', [user('west', 'iam')], { iam: { user: 'FILL IN' } }],
   ['a secret if one has a password', [user('shop', 'password')], { secret: { [home]: 'FILL IN', [away]: 'FILL IN' } }],
-])("a datastore's login is %s", async (_, usersAway, auth) => {
+])("a datastore's auth setting is %s", async (_, usersAway, auth) => {
   const member = [
     ...datastore('sessions', { TransitEncryptionEnabled: true, UserGroupIds: { member: 'shop' } }),
     subnets('caches'),

@@ -5,7 +5,7 @@ import { networkAbroad } from '../../cli/init/network-abroad.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { away, cache, datastore, home, init, keyIn, node, serverless, subnets, toAway, user } from './mock-account.ts';
 
-test('gdf init writes a complete entry for a serverless cache, and ends with the test that proves it', async () => {
+test('gdf init writes a complete entry for a serverless cache, and ends by suggesting a restore test', async () => {
   const carts = serverless('carts', { UserGroupId: 'shop', KmsKeyId: 'mrk-1234abcd' });
   const peer = serverless('carts-usw2', { SubnetIds: { SubnetId: ['subnet-c', 'subnet-d'] } });
   const { status, err, config } = await init(
@@ -42,7 +42,7 @@ test('gdf init writes a complete entry for a serverless cache, and ends with the
   expect(err).toMatch(/is unproven until a restore test has passed.*\n.*gdf restore carts-use1 --test --config \S+\n$/);
 });
 
-test('gdf init writes a complete entry for a lone node with the longest id', async () => {
+test('gdf init writes a complete entry for a standalone node with a maximum-length id', async () => {
   const id = 'n'.repeat(50);
   const { status, err, config } = await init(
     {
@@ -63,7 +63,7 @@ test('gdf init writes a complete entry for a lone node with the longest id', asy
   expect(err).not.toContain('unproven');
 });
 
-test('gdf init says what it may not read of serverless caches, and claims no complete search', async () => {
+test('gdf init reports what it cannot read about serverless caches, and does not claim a complete search', async () => {
   const regions = { [home]: [serverless('carts')] };
   const [noVpc, noList] = await Promise.all([
     init({ regions, denied: ['DescribeSubnets'] }, toAway),
@@ -77,7 +77,7 @@ test('gdf init says what it may not read of serverless caches, and claims no com
   expect(noList.err).toMatch(/Could not read the serverless caches.*; 0 of \d+ Regions could be searched/s);
 });
 
-test('a serverless cache with the id of a member is neither taken for that member, nor written beside it', async () => {
+test('a serverless cache with the same id as a member is neither mistaken for that member nor added alongside it', async () => {
   const member = [...datastore('sessions'), subnets('caches')];
   const { status, err, config } = await init(
     { regions: { [home]: [...member, serverless('sessions')], [away]: member } },
@@ -119,12 +119,12 @@ test.each<[string, Partial<Lists>, string?]>([
   ['a serverless cache that failed', aServerless({ Status: 'CREATE-FAILED' }), 'its status is create-failed'],
   ['serverless Memcached', aServerless({ Engine: 'memcached' }), 'Run a second pool'],
   [
-    'the cache of a test',
+    'a restore test cache',
     aServerless({ Description: 'carts, tested by run-1, restored from carts-1' }),
     'test cluster for carts',
   ],
   ['a restored cache', aServerless({ Description: 'carts, restored from carts-1' }), 'belongs to the deployed'],
-])('gdf init takes a cache of any kind, or says why not: %s', (_, lists, why = undefined) => {
+])('gdf init includes a cache of any kind, or explains why not: %s', (_, lists, why = undefined) => {
   const estates = [estateOf(lists)];
   const deployed = [{ region: home, name: 'carts', deployment: undefined }];
   expect(leftOutOf(estates, deployed).map((each) => each.why)).toEqual(why ? [expect.stringContaining(why)] : []);
@@ -156,13 +156,13 @@ test.each<[string, Partial<Lists>, string[]]>([
     ['subnet-a'],
   ],
   ['none of peers that differ', { serverless: peersIn('subnet-a', 'subnet-b') }, []],
-])('the subnets of a serverless cache in the second Region are %s', (_, lists, expected) => {
+])("a serverless cache's subnets in the recovery Region are %s", (_, lists, expected) => {
   const { clusters } = estateOf({ ...aServerless({ SubnetIds: ['subnet-0'] }), networks: [groupOf('caches', 'ab')] });
   const networks = clusters.map((cluster) => networkAbroad({ cluster, away }, [estateOf(lists, away)]));
   expect(networks).toMatchObject([{ subnets: expected }]);
 });
 
-test('gdf init doubts a second Region that lists no serverless caches', () => {
+test('gdf init warns about a recovery Region that does not list serverless caches', () => {
   const { clusters } = estateOf(aServerless({}));
   const estates = [estateOf({ serverless: undefined }, away)];
   expect(clusters.flatMap((cluster) => networkAbroad({ cluster, away }, estates).reasons)).toContainEqual(

@@ -50,11 +50,11 @@ test.each([
   [`${'c'.repeat(37)}-cc`, [], `${'c'.repeat(37)}-b`],
   [`${'c'.repeat(38)}-b`, [], `${'c'.repeat(38)}-c`],
   [`${'c'.repeat(38)}-b-ro`, [], `${'c'.repeat(38)}-c`],
-])('the spare of %s beside %j is %s', (id, taken, spare) => {
+])('the spare for %s alongside %j is %s', (id, taken, spare) => {
   expect(spareOf(id, new Set(taken))).toBe(spare);
 });
 
-test('whatever ids the account has, the configuration is valid, and no new id is taken', () => {
+test('for any ids in the account, the configuration is valid and no new id is already in use', () => {
   const regions = ['us-east-1', 'us-west-2'];
   const word = fc.constantFrom('a', 'b', 'ro', 'use1', 'usw2', 'x'.repeat(11), 'y'.repeat(22), 'z'.repeat(36));
   const id = fc
@@ -89,7 +89,7 @@ test('whatever ids the account has, the configuration is valid, and no new id is
   );
 });
 
-test('the costs that gdf init names are those of the measurements', () => {
+test('the costs that gdf init prints match the measurements', () => {
   const page = readFileSync(new URL('../../docs/measurements.md', import.meta.url), 'utf8');
   const figuresIn = (start: string): number[] =>
     [...(page.split('\n').find((line) => line.startsWith(start)) ?? '').matchAll(/US\$ (\d+\.\d+)/g)].map(([, usd]) =>
@@ -101,7 +101,7 @@ test('the costs that gdf init names are those of the measurements', () => {
   expect(figuresIn('| a cache under').slice(1)).toEqual([monthlyUsd.cache.further, monthlyUsd.gigabyte]);
 });
 
-test('the work for a name does not grow with the number of caches', () => {
+test('the work to choose a name does not grow with the number of caches', () => {
   const readsPerCache = (count: number): number => {
     let reads = 0;
     const clusters = Array.from({ length: count }, (_, index) => ({

@@ -8,7 +8,7 @@ import { definitionArn, type MockService, mockEcs, service } from './mock-ecs.ts
 const many = (length: number, more: (at: number) => Partial<MockService> = () => ({})) =>
   Array.from({ length }, (_, at) => service(`web-${at}`, {}, more(at)));
 
-/** Reads a Region by a clock that the test moves. `fail` may throw in the place of a call. */
+/** Reads a Region under a clock that the test controls. `fail` can throw instead of making a call. */
 const read = async (services: readonly MockService[], denied: readonly string[] = [], fail = (_: string) => {}) => {
   const time = manualClock();
   const sleep = (ms: number) => new Promise<void>((resolve) => time.after(ms, resolve));
@@ -32,7 +32,7 @@ const read = async (services: readonly MockService[], denied: readonly string[] 
   return { found, calls, count, lines: describeUnread(unread, { account: 'unknown', isBeforeDeployment: true }) };
 };
 
-test('250 services are read at 15 calls a second, 100 to a page, and none is throttled', async () => {
+test('250 services are read at 15 calls per second and 100 per page, without being throttled', async () => {
   const { found, calls, count, lines } = await read(many(250));
   const inSecondFrom = (from: number) => calls.filter(({ at }) => at >= from && at < from + 999).length;
   expect({ found: found.length, lines }).toEqual({ found: 250, lines: [] });
@@ -41,7 +41,7 @@ test('250 services are read at 15 calls a second, 100 to a page, and none is thr
   expect([count('ListServices'), count('DescribeServices')]).toEqual([3, 25]);
 });
 
-test('a task definition is read once, also for services in more clusters than fit on a page', async () => {
+test('a task definition is read only once, even for services in more clusters than fit on a page', async () => {
   const { found, count } = await read(many(101, (at) => ({ cluster: `team-${at}`, family: 'shared' })));
   expect([found.length, count('DescribeTaskDefinition')]).toEqual([101, 1]);
 });
@@ -65,11 +65,11 @@ test.each<[string, NonNullable<MockService['shown']>, object[]]>([
   ],
   ['from before 2021', { serviceArn: 'arn:aws:ecs:us-east-1:111122223333:service/web' }, [{ hasShortArn: true }]],
   ['that is being deleted', { status: 'DRAINING' }, []],
-])('a service %s is read as such', async (_, shown, expected) => {
+])('a service %s is recognised', async (_, shown, expected) => {
   expect(await read([service('web', {}, { shown })])).toMatchObject({ found: expected, lines: [] });
 });
 
-test('a service without any task definition is named', async () => {
+test('a service without a task definition is reported', async () => {
   const { lines } = await read([service('web', {}, { shown: { taskDefinition: undefined } })]);
   expect(lines).toEqual([
     expect.stringMatching(/services production\/web in us-east-1: AWS does not report a task definition/),
@@ -77,7 +77,7 @@ test('a service without any task definition is named', async () => {
 });
 
 test.each(['ListClusters', 'ListServices', 'DescribeServices', 'DescribeTaskDefinition'])(
-  'a denial of %s costs one line, and few calls',
+  'a denial of %s produces one line and only a few calls',
   async (action) => {
     const { lines, count } = await read(many(100), [action]);
     expect(lines).toEqual([expect.stringContaining(`the permission ecs:${action} is missing: docs/cli.md lists`)]);
@@ -85,7 +85,7 @@ test.each(['ListClusters', 'ListServices', 'DescribeServices', 'DescribeTaskDefi
   },
 );
 
-test('denied clusters cost one line, and do not hide the one that comes after them', async () => {
+test('denied clusters produce one line and do not hide the cluster after them', async () => {
   const services = many(31, (at) => ({ cluster: `team-${at}` }));
   const { found, lines } = await read(
     services,
@@ -98,7 +98,7 @@ test('denied clusters cost one line, and do not hide the one that comes after th
 test.each([
   ['ThrottlingException', 3, []],
   ['TimeoutError', 1, [expect.stringContaining('1 of the 3 ECS task definitions')]],
-])('after a %s the search goes on, and says what it missed', async (name, failures, expected) => {
+])('after a %s, the search continues and reports what it missed', async (name, failures, expected) => {
   let left = failures;
   const { found, lines } = await read(many(3), [], (action) => {
     if (action === 'DescribeTaskDefinition' && left-- > 0) throw Object.assign(new Error('no'), { name });
@@ -106,7 +106,7 @@ test.each([
   expect({ found: found.length, lines }).toEqual({ found: 3 - expected.length, lines: expected });
 });
 
-test('progress is shown every 5 s, for all Regions in one line that replaces the last', () => {
+test('progress is shown every 5 s on a single updating line for all Regions', () => {
   let [now, screen]: [number, unknown[]] = [0, []];
   const terminal = { say: (line: unknown) => void screen.push(line), unsay: () => screen.pop() !== undefined };
   const { show, erase } = progressLine(terminal, { now: () => new Date(now) });

@@ -39,7 +39,7 @@ test.each<[Partial<SecurityRule>, string]>([
   expect(judged(rule)).toBe(verdict);
 });
 
-test('no rule is called missing for a subnet or a group that could not be read', () => {
+test('no rule is reported as missing if a subnet or group could not be read', () => {
   expect(judged({ groups: [], ranges: ['10.0.0.0/16'] }, new Map())).toBe('unknown');
   expect(missingRules([connection], { groups: new Map(), ranges })).toEqual({ lines: [], isComplete: false });
 });

@@ -36,7 +36,7 @@ test.each<[string[], string[], Choices]>([
   [['catalog'], ['catalog'], mixed],
   [['sessions', 'catalog-use1'], ['ldgnf-sessions', 'catalog'], mixed],
   [['--all'], ['catalog', 'carts'], { ...mixed, ...shopHas('sessions') }],
-])('gdf init %j takes %j', (words, names, choices) => {
+])('gdf init %j selects %j', (words, names, choices) => {
   expect(taken(choices, words)).toEqual(names);
 });
 
@@ -45,18 +45,18 @@ test.each<[string[], string, Choices]>([
   [['pages'], 'pages in us-east-1 cannot be protected: it is Memcached', mixed],
   [['catalog', 'carts'], 'catalog belongs to the deployment shop', { ...plain, ...shopHas('catalog') }],
   [[], 'and carts belongs to the deployment shop', { ...plain, ...shopHas('catalog', 'carts') }],
-])('gdf init %j is refused: %s', (words, why, choices) => {
+])('gdf init %j is rejected: %s', (words, why, choices) => {
   expect(() => taken(choices, words)).toThrow(why);
 });
 
-test('the second Region must exist in the partition, be needed, and be another than home', async () => {
+test('the recovery Region must exist in the partition, be needed, and differ from the home Region', async () => {
   expect(() => regionsIn('us-west2', region)).toThrow('did you mean us-west-2');
   expect(() => regionsIn('us-west-2,cn-north-1', region)).toThrow("'cn-north-1'");
   await expect(withSecondRegions([], { named: [region], mayAsk: false })).rejects.toThrow('specify them, or add --all');
   await expect(withSecondRegions(candidates, { named: [region], mayAsk: false })).rejects.toThrow('lost together');
 });
 
-test('of two caches with one id, the serverless one is taken only alone', () => {
+test('if two caches have the same id, the serverless cache can only be selected on its own', () => {
   const twins = named([clusterOf('carts'), { ...clusterOf('carts'), kind: 'serverless' }], []);
   const choices = { ...plain, candidates: twins };
   expect([[], ['carts'], ['carts2']].map((words) => taken(choices, words))).toEqual([['carts'], ['carts'], ['carts2']]);

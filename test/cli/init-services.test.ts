@@ -99,7 +99,7 @@ test.each([
   [`rediss://${reader}:6379`, undefined],
   [`${serverless}:6380`, undefined],
   [`{"host":"${primary}"}`, undefined],
-])('the parameter that means the same as %s is %s', (value, replacement) => {
+])('the parameter equivalent to %s is %s', (value, replacement) => {
   const uses = usesIn(container({ CACHE: value }), { hosts, account, region: east });
   expect(uses.fixed).toEqual([expect.objectContaining({ place: { variable: 'CACHE' }, replacement })]);
 });
@@ -113,7 +113,7 @@ test.each<[string, ContainerDefinition, boolean]>([
   ['a longer host', container({ A: `x${primary}`, B: `${primary}.example.com` }), false],
   ['only our port', container({}, { A: '/failover/sessions/port' }), false],
   ['the parameter of another cache', container({}, { A: '/failover/sessions-old/url' }), false],
-])('a service with %s is listed or not', (_, definition, isListed) => {
+])('a service with %s is listed only if it uses the cache', (_, definition, isListed) => {
   expect(listedOf([found(definition)])).toEqual(
     isListed ? { [east]: [{ cluster: 'production', service: 'web' }] } : undefined,
   );
@@ -126,12 +126,12 @@ test.each<[Partial<FoundService>, string]>([
   [{ region: 'eu-west-1' }, 'only us-east-1 and us-west-2 publish the endpoint'],
   [{ service: "o'brien" }, 'does not accept this name'],
   [found(container({ EAST: primary, WEST: hostOf('master', west) })), 'the endpoints of several members'],
-])('a service that a restart cannot help is named, and not listed: %#', (facts, why) => {
+])('a service that a restart cannot help is reported but not listed: %#', (facts, why) => {
   expect(listedOf([found(fixed, facts)])).toBeUndefined();
   expect(textOf([found(fixed, facts)])).toMatch(new RegExp(`will not be restarted:\n.*production/.*${why}`));
 });
 
-test('of 101 services in a Region, one that must still change is left out, and another Region has its own limit', () => {
+test('with 101 services in a Region, one that still needs changes is omitted, and another Region has its own limit', () => {
   const many = Array.from({ length: 100 }, (_, at) => found(following, { service: `worker-${at}` }));
   const services = [found(fixed, { service: 'api' }), ...many, found(fixed, { region: west })];
   expect(Object.values(listedOf(services) ?? {}).map(({ length }) => length)).toEqual([100, 1]);
@@ -143,7 +143,7 @@ test.each([
   [`arn:aws:ssm:${west}:${account}:parameter/failover/sessions/primary`, true],
   [`arn:aws:ssm:${east}:444455556666:parameter/failover/sessions/primary`, true],
   ['/failover/sessions/primary:3', true],
-])("a secret from %s is replaced unless it follows this Region's parameter", (from, isReplaced) => {
+])("a secret from %s is replaced unless it reads this Region's parameter", (from, isReplaced) => {
   expect(changeOf(container({}, { HOST: from }))?.secrets).toEqual(
     isReplaced ? [{ name: 'HOST', valueFrom: '/failover/sessions/primary' }] : undefined,
   );
@@ -152,11 +152,11 @@ test.each([
 test.each([
   [reader, undefined],
   [primary, ['LOCAL']],
-])("beside our parameter, only the reader of the service's own Region may stay: %s", (LOCAL, moved) => {
+])("alongside our parameter, only the reader endpoint in the service's own Region can stay: %s", (LOCAL, moved) => {
   expect(changeOf(container({ LOCAL }, { HOST: '/failover/sessions/primary' }))?.moved).toEqual(moved);
 });
 
-test('with an IAM login, a service also gets those of cluster-id and region that it lacks', () => {
+test('with IAM authentication, a service also gets cluster-id and region if it lacks them', () => {
   const access = { tls: true, auth: { iam: { user: 'failover' } } };
   const withIam = { ...config, datastores: { sessions: Object({ ...config.datastores.sessions, access }) } };
   const sourcesOf = (secrets: Record<string, string>) =>
@@ -164,12 +164,12 @@ test('with an IAM login, a service also gets those of cluster-id and region that
   expect(sourcesOf({ A: '/failover/sessions/url' })).toEqual(['cluster-id', 'region']);
   expect(sourcesOf({ A: '/failover/sessions/url', B: '/failover/sessions/region' })).toEqual(['cluster-id']);
   expect(sourcesOf({ A: '/failover/sessions/endpoint' })).toBeUndefined();
-  // Without `ecsServices` these two do not exist, and a task that reads them would not start.
+  // These two parameters do not exist without `ecsServices`, so a task that reads them would not start.
   expect(textOf([found(fixed)], withIam)).not.toContain('plainParameters');
   expect(textOf([found(fixed)])).toContain('plainParameters');
 });
 
-test('services with the same change share one block, which is JSON to paste', () => {
+test('services that need the same change share one block of JSON to paste', () => {
   const both = container({ REDIS_URL: `rediss://${primary}`, READER: reader });
   const text = textOf([
     found(both),
@@ -197,20 +197,23 @@ test('services with the same change share one block, which is JSON to paste', ()
   ]);
 });
 
-test('whenever a service is listed, the output says what pages, and a change comes after the deployment', () => {
+test('whenever a service is listed, the output explains what is paged, and any change comes after the deployment', () => {
   expect(textOf([found(fixed)])).toMatch(/1\. Deploy this conf.*2\. Update .*An hour after .* RestartWouldFail pages/s);
   expect(textOf([found(following)])).toMatch(/An hour after .* RestartWouldFail pages/);
 });
 
-test('if nothing is found, the output says what cannot be seen', () => {
+test('if nothing is found, the output explains what gdf cannot detect', () => {
   expect(textOf([])).toMatch(
     /did not find an endpoint of sessions in any task definition.* cannot detect hosts in secrets, files/,
   );
 });
 
-test.each([[[found(fixed)]], [[]]])("a datastore's comment has both conditions and the other way: %#", (services) => {
-  const text = configText(withServices(config, chooseServices(services, config)), 'x').replace(/\n *\/\//g, '');
-  expect(text).toMatch(
-    /not need restarts if the VPCs are not peered and each Region runs a service that uses its local cluster's endpoint\..* If the VPCs are peered, set `reachesOthers`.*\s+ecsServices: /,
-  );
-});
+test.each([[[found(fixed)]], [[]]])(
+  "a datastore's comment gives both conditions and the alternative: %#",
+  (services) => {
+    const text = configText(withServices(config, chooseServices(services, config)), 'x').replace(/\n *\/\//g, '');
+    expect(text).toMatch(
+      /not need restarts if the VPCs are not peered and each Region runs a service that uses its local cluster's endpoint\..* If the VPCs are peered, set `reachesOthers`.*\s+ecsServices: /,
+    );
+  },
+);

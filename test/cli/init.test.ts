@@ -11,7 +11,7 @@ import { unreadMembersIn } from '../../cli/init/read-estate.ts';
 import { onReplacing } from '../../cli/init/read-protected.ts';
 import config from '../../failover.config.ts';
 
-test('gdf init writes a valid configuration, even if a value has quotes or backslashes', async () => {
+test('gdf init writes a valid configuration even if a value contains quotes or backslashes', async () => {
   const folder = mkdtempSync(path.join(import.meta.dirname, '.init-'));
   try {
     const found = { ...config, runbook: 'https://wiki.example.com/o\'brien/"on\\call"' };
@@ -23,7 +23,7 @@ test('gdf init writes a valid configuration, even if a value has quotes or backs
   }
 });
 
-test('gdf init keeps two datastores apart whose names differ only in the prefix that AWS added', () => {
+test('gdf init distinguishes two datastores whose names differ only in the prefix that AWS added', () => {
   const clusters = ['us-east-1', 'us-west-2'].map((region) => ({
     region,
     group: {},
@@ -37,14 +37,14 @@ test('gdf init keeps two datastores apart whose names differ only in the prefix 
   expect(datastores.carts).toMatchObject({ profile: 'fast', policy: { automation: 'approve' } });
 });
 
-test('gdf init names the members that it leaves out because their Region could not be read', () => {
+test('gdf init reports the members that it omits because their Region could not be read', () => {
   const Members = ['us-east-1', 'eu-west-1'].map((ReplicationGroupRegion) => ({ ReplicationGroupRegion }));
   const globals = [{ GlobalReplicationGroupId: 'ldgnf-sessions', Members }];
   const estate = { region: 'us-east-1', globals, clusters: [], memcached: [] };
   expect(unreadMembersIn([estate])).toEqual([expect.stringContaining('ldgnf-sessions has a member in eu-west-1')]);
 });
 
-test('gdf init warns of a deployed configuration even if every datastore stays, because its settings would not', () => {
+test('gdf init warns about a deployed configuration even if every datastore is kept, because its settings would be replaced', () => {
   const lines = onReplacing(
     [{ region: 'us-east-1', name: 'sessions', deployment: undefined }],
     ['sessions', 'carts'],
@@ -53,7 +53,7 @@ test('gdf init warns of a deployed configuration even if every datastore stays, 
   expect(lines).not.toContain('no longer be protected');
 });
 
-test('gdf init proposes a takeover in a comment, if a member with a DNS record is in us-east-1', () => {
+test('gdf init suggests a takeover in a comment if a member with a DNS record is in us-east-1', () => {
   const { dns = 'none', ...sessions } = config.datastores.sessions ?? {};
   const { takeover, ...plain } = Object(dns);
   const group = { NodeGroups: [{ PrimaryEndpoint: { Address: takeover.endpoint } }] };
@@ -67,7 +67,7 @@ test('gdf init proposes a takeover in a comment, if a member with a DNS record i
   );
   expect(textOf({ preference: ['us-west-2', 'eu-west-1'] })).not.toContain('takeover');
   expect(textOf({ dns: 'none' })).not.toContain('takeover');
-  // The name comes from Route 53. It must stay in its comment, and in its string once the slashes are removed.
+  // The name comes from Route 53. It must not escape from its comment, or from its string once the line is uncommented.
   expect(textOf({ dns: { ...plain, record: "o'brien\n\u2028.example.com" } })).toContain(
     "// takeover: { name: 'o\\'brien\\n\\u2028-ha.example.com', region",
   );
@@ -81,7 +81,7 @@ const clusterOf = (group: ReplicationGroup) => ({
   securityGroups: [],
 });
 
-test.each([true, false])('gdf init notes cluster mode only where a cache has it: %s', (ClusterEnabled) => {
+test.each([true, false])('gdf init sets cluster mode only for a cache that uses it: %s', (ClusterEnabled) => {
   const cluster = clusterOf({ ReplicationGroupId: 'carts', ClusterEnabled });
   const unread = { ...clusterOf({}), region: 'us-west-2' };
   const { datastores } = composeConfig([{ id: 'ldgnf-carts', clusters: [unread, cluster] }], {
@@ -104,14 +104,18 @@ test.each<[string, ReplicationGroup, string | undefined]>([
   ['shards named by IPv6', { NetworkType: 'dual_stack', IpDiscovery: 'ipv6', ClusterEnabled: true }, 'to ipv4'],
   ['a cluster that is being deleted', { Status: 'deleting' }, 'its status is deleting'],
   [
-    'the cluster of a test',
+    'a restore test cluster',
     { Description: 'carts, tested by run-1, restored from carts-1' },
     'restore test cluster for carts',
   ],
   ['a restored cluster', { Description: 'catalog, restored from catalog-1' }, 'belongs to the deployed'],
   ['a restored cluster whose configuration is gone', { Description: 'carts, restored from carts-1' }, undefined],
-  ['a primary alone', { GlobalReplicationGroupInfo: { GlobalReplicationGroupId: 'alone' } }, 'has no secondary'],
-])('gdf init takes a cluster for backups only where they work: %s', (_, group, why) => {
+  [
+    'a primary without secondaries',
+    { GlobalReplicationGroupInfo: { GlobalReplicationGroupId: 'alone' } },
+    'has no secondary',
+  ],
+])('gdf init selects a cluster for backups only if they would work: %s', (_, group, why) => {
   const globals = [{ GlobalReplicationGroupId: 'alone', Members: [{}] }];
   const estate = { region: 'us-east-1', globals, clusters: [clusterOf(group)], memcached: [] };
   const deployed = [{ region: 'us-east-1', name: 'catalog', deployment: undefined }];
@@ -123,19 +127,22 @@ test.each([
   [5, /found that points to the primary$/],
   [300, /TTL is not changed, so clients can take up to 300 s to follow a failover/],
   [301, /TTL of 301 s changes to 5 s/],
-])('gdf init says what becomes of a TTL of %d s', (ttl, says) => {
+])('gdf init explains what happens to a TTL of %d s', (ttl, says) => {
   const found = [{ id: 'ldgnf-sessions', clusters: [clusterOf({ ConfigurationEndpoint: { Address: 'host' } })] }];
   const records = [{ zone: 'Z1', record: 'sessions.example.internal', ttl, host: 'host', isRouted: false }];
   const lines = choicesIn(composeConfig(found, { account: '111122223333', records }), { found, records });
   expect(lines.find((line) => line.startsWith('sessions.dns'))).toMatch(says);
 });
 
-test('gdf init asks for no witness where no third Region exists', () => {
+test('gdf init does not require a witness if there is no third Region', () => {
   const config = { account: '111122223333', regions: ['us-gov-east-1', 'us-gov-west-1'], datastores: {} };
   expect(choicesIn(config, { found: [], records: [] })[0]).toMatch(/^witness: none, .* has no third Region/);
 });
 
-test.each(['profile', 'constructor'])("gdf init gives a datastore named %s no setting's comment", (name) => {
-  const text = configText(composeConfig([{ id: `ldgnf-${name}`, clusters: [] }], { account: '', records: [] }), 'x');
-  expect(text).toContain(`datastores: {\n    ${name}: {`);
-});
+test.each(['profile', 'constructor'])(
+  'a datastore named %s does not get the comment of the setting with that name',
+  (name) => {
+    const text = configText(composeConfig([{ id: `ldgnf-${name}`, clusters: [] }], { account: '', records: [] }), 'x');
+    expect(text).toContain(`datastores: {\n    ${name}: {`);
+  },
+);

@@ -16,7 +16,7 @@ filledIn.backups.carts.restore[away].userGroups = ['shop'];
 const config = defineConfig(filledIn);
 const assembly = await assemblyOf(config);
 
-test('asked for all caches of a mixed account, gdf init leaves out only Memcached', () => {
+test('with all caches in a mixed account selected, gdf init omits only Memcached', () => {
   expect(err.match(/^\S+(?= .* nothing)/gm)).toEqual(['pages']);
   expect(config).toMatchObject({
     datastores: { sessions: {}, scores: { clusterMode: true } },
@@ -30,7 +30,7 @@ test('asked for all caches of a mixed account, gdf init leaves out only Memcache
   });
 });
 
-(pathOf('cfn-lint') ? test : test.skip)('cfn-lint finds no error in the stack of their Region (needs cfn-lint)', () => {
+(pathOf('cfn-lint') ? test : test.skip)("cfn-lint finds no errors in their Region's stack (needs cfn-lint)", () => {
   const args = ['--format', 'json', '--', `failover-${home}.template.json`];
   const findings: { Level: string }[] = JSON.parse(
     spawnSync('cfn-lint', args, { cwd: assembly, encoding: 'utf8' }).stdout,
@@ -38,7 +38,7 @@ test('asked for all caches of a mixed account, gdf init leaves out only Memcache
   expect(findings.filter(({ Level }) => Level === 'Error')).toEqual([]);
 });
 
-test('the sandbox starts with that configuration, and publishes every cache', async () => {
+test('the sandbox starts with that configuration and publishes every cache', async () => {
   const world = await startWorld({ config, assembly, delays: noWorldDelays, schedules: 'never' });
   try {
     await world.invoke(home, 'Reconcile');

@@ -11,7 +11,7 @@ import { parseJson } from '../../functions/contract/parse-json.ts';
 import { issueCertificate } from '../../sandbox/redis/certificates.ts';
 import { runGdf } from './run-gdf.ts';
 
-/** A request as the fake AWS saw it. `key` is the access key that signed it. */
+/** A request received by the fake AWS. `key` is the access key that signed it. */
 interface Call {
   readonly host: string;
   readonly action: string;
@@ -19,7 +19,7 @@ interface Call {
   readonly body: string;
 }
 
-/** The status and the body of an answer. Undefined leaves the call to the usual answers. */
+/** The status and body of a response. Undefined falls back to the default responses. */
 export type Answer = readonly [status: number, body: string] | undefined;
 type Answering = (call: Call) => Answer | Promise<Answer>;
 
@@ -35,13 +35,13 @@ const certificate = issueCertificate(
 export const { caFile } = certificate;
 
 const servers: Server[] = [];
-/** Test files share this module, so each of them passes this to `afterAll`. */
+/** Test files share this module, so each of them must pass this to `afterAll`. */
 export const cleanUp = (): void => {
   for (const server of servers.splice(0)) server.close().closeAllConnections();
   rmSync(folder, { recursive: true, force: true });
 };
 
-/** The certificate's files, which `cleanUp` has deleted after an earlier test file. */
+/** The certificate files. `cleanUp` may have deleted them after an earlier test file. */
 const issued = readdirSync(folder).map(
   (name) => [path.join(folder, name), readFileSync(path.join(folder, name))] as const,
 );
@@ -61,7 +61,10 @@ export const result = (action: string, content: string): Answer => [
   `<${action}Response><${action}Result>${content}</${action}Result></${action}Response>`,
 ];
 
-/** As much of STS, IAM Identity Center and Parameter Store as `gdf pause` needs. Each key is named after its issuer. */
+/**
+ * Simulates as much of STS, IAM Identity Center and Parameter Store as `gdf pause` needs. Each key is named after its
+ * issuer.
+ */
 const usualAnswers = (): Answering => {
   let Value: string | undefined;
   const expiration = Date.now() + 3_600_000;
@@ -84,7 +87,7 @@ const usualAnswers = (): Answering => {
   };
 };
 
-/** An AWS on this machine: under its real host names with TLS, and at `url` without. */
+/** A fake AWS on this machine, served with TLS under the real host names and without TLS at `url`. */
 export const fakeAws = async (special: Answering = () => undefined) => {
   if (servers.length === 0) restoreFolder();
   const calls: Call[] = [];
@@ -106,7 +109,7 @@ export const fakeAws = async (special: Answering = () => undefined) => {
 };
 type FakeAws = Awaited<ReturnType<typeof fakeAws>>;
 
-/** A proxy that leads every tunnel to the fake AWS, or refuses it with a status. */
+/** A proxy that routes every tunnel to the fake AWS, or rejects it with a status code. */
 export const fakeProxy = async (aws: FakeAws, refusal?: number) => {
   const tunnels: { readonly to: string | undefined; readonly login: string | undefined }[] = [];
   const server = createPlainServer().on('connect', ({ url, headers }, client) => {
@@ -120,11 +123,14 @@ export const fakeProxy = async (aws: FakeAws, refusal?: number) => {
 
 interface Laptop {
   readonly environment?: Readonly<Record<string, string>>;
-  /** The content of ~/.aws, by path. */
+  /** The contents of ~/.aws, by path. */
   readonly files?: Readonly<Record<string, string>>;
 }
 
-/** Runs gdf in a home of its own, where every host name leads to the fake AWS. By default, it trusts that. */
+/**
+ * Runs gdf with its own home folder and with every host name resolving to the fake AWS, whose certificate it trusts by
+ * default.
+ */
 export const gdfOn = (
   aws: FakeAws,
   command: string,
@@ -142,7 +148,7 @@ export const gdfOn = (
       AWS_CA_BUNDLE: caFile,
       NODE_OPTIONS: `--import=${JSON.stringify(path.join(import.meta.dirname, 'stay-on-loopback.ts'))}`,
       FAKE_AWS_PORT: String(aws.port),
-      // No test shall depend on the speed of this machine.
+      // Tests must not depend on the speed of this machine.
       GDF_TIMEOUT: '60',
       ...environment,
     },

@@ -17,7 +17,7 @@ const fakeAws = async (answer: RequestListener) => {
   return { server, url: `http://127.0.0.1:${typeof address === 'object' ? address?.port : 0}` };
 };
 
-/** Refuses every call, in XML or JSON as its clients expect. */
+/** Rejects every call, in XML or JSON as each client expects. */
 const refusing = (code: string) =>
   fakeAws(({ headers }, response) => {
     response.writeHead(403, { 'x-amzn-errortype': code });
@@ -29,19 +29,19 @@ const refusing = (code: string) =>
   });
 const keys = { AWS_ACCESS_KEY_ID: 'AKIA', AWS_SECRET_ACCESS_KEY: 'secret' };
 
-test('a misspelled command prints the nearest command', async () => {
+test('a misspelled command suggests the closest match', async () => {
   const { status, out, err } = await runGdf(['statsu']);
   expect({ status, out }).toEqual({ status: 2, out: '' });
   expect(err).toContain('Did you mean status?');
 });
 
-test('each mistake in a configuration has its own line', async () => {
+test('each configuration error gets its own line', async () => {
   const { status, err } = await runGdf(['status', '--config', 'jest.config.js']);
   expect({ status, err }).toEqual({ status: 2, err: expect.stringMatching(/\nregions: .*\n/) });
 });
 
-test('missing credentials print one line that says how to sign in', async () => {
-  // No request should be made. If one were made, it would stay on this machine.
+test('missing credentials produce one line that explains how to sign in', async () => {
+  // No request should be sent, but if one is, it stays on this machine.
   const { status, err } = await runGdf(['status'], { AWS_ENDPOINT_URL: 'http://127.0.0.1:9' });
   expect({ status, err }).toEqual({
     status: 2,
@@ -55,7 +55,7 @@ test.each([
   'failover sessions --yes',
   'acknowledge sessions --by ada',
   'approve sessions --by ada',
-])('with expired credentials, gdf %s prints one line, not one for each Region', async (command) => {
+])('with expired credentials, gdf %s prints one line instead of one per Region', async (command) => {
   const { server, url } = await refusing('ExpiredToken');
   const { status, out, err } = await runGdf(command.split(' '), { ...keys, AWS_ENDPOINT_URL: url });
   server.close();
@@ -66,7 +66,7 @@ test.each([
 test.each([
   ['pause', 'may already have changed in some Regions'],
   ['acknowledge', 'may already have ended'],
-])('after Ctrl-C, gdf %s says what may have happened', async (command, warning) => {
+])('after Ctrl-C, gdf %s reports what may have happened', async (command, warning) => {
   const Value = JSON.stringify({ ...published('us-west-2', 2), promotedAt: '2026-11-23T12:00:00.000Z' });
   const record = { Name: '/failover/sessions/endpoint', Type: 'String', Version: 2, Value };
   const children: ChildProcess[] = [];
@@ -83,8 +83,8 @@ test.each([
 
 test.each([
   ['is lost', 503, 0],
-  ['refuses it', 400, 1],
-])('gdf acknowledge stores it in the primary Region, if the other one %s', async (_, code, expected) => {
+  ['rejects it', 400, 1],
+])('gdf acknowledge is stored in the primary Region if the other Region %s', async (_, code, expected) => {
   const Value = JSON.stringify({ ...published('us-west-2', 2), promotedAt: '2026-11-23T12:00:00.000Z' });
   const Parameters = [{ Name: '/failover/sessions/endpoint', Type: 'String', Version: 2, Value }];
   const { server, url } = await fakeAws(({ headers }, response) => {
@@ -102,7 +102,7 @@ test.each([
   expect(status).toBe(expected);
 });
 
-test('gdf approve --output json prints JSON also if nobody is asked', async () => {
+test('gdf approve --output json prints JSON even if no approval is pending', async () => {
   const { server, url } = await fakeAws((_, response) =>
     response.end('{"Environment":{"Variables":{"JOURNAL_TABLE":"journal"}}}'),
   );
@@ -116,7 +116,7 @@ test.each([
   ['failover --dry-run --override NotPersistant', 'did you mean NotPersistent?'],
   ['failover --yes --override DataUnknown', '--by is required'],
   ['restore --dry-run --node-type r7g.large', '--node-type: expected a node type'],
-])('gdf %s starts no execution, whose failure would wake people', async (command, line) => {
+])('gdf %s does not start an execution, whose failure would open an incident', async (command, line) => {
   const calls: unknown[] = [];
   const { server, url } = await fakeAws(({ headers }, response) => {
     calls.push(headers['x-amz-target']);
@@ -129,7 +129,7 @@ test.each([
   expect(calls).not.toContain('AWSStepFunctions.StartExecution');
 });
 
-test('if no sandbox runs, one line says how to start one', async () => {
+test('if no sandbox is running, one line explains how to start one', async () => {
   const { status, err } = await runGdf(['status', '--sandbox', '--port', '9']);
   expect({ status, err }).toEqual({
     status: 2,
@@ -137,7 +137,7 @@ test('if no sandbox runs, one line says how to start one', async () => {
   });
 });
 
-test('a configuration may have only caches under `backups`, which no command takes for a datastore', () => {
+test('a configuration can have only caches under `backups`, and no command mistakes them for datastores', () => {
   const restored = {
     replicationGroups: { 'us-east-1': 'catalog', 'us-west-2': 'catalog' },
   } as unknown as BackedUpCache;

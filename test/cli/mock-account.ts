@@ -13,22 +13,22 @@ export const [home, away] = ['us-east-1', 'us-west-2'];
 export const toAway = ['--backup-region', away];
 export const keyIn = (region: string): string => `arn:aws:kms:${region}:111122223333:key/mrk-1234abcd`;
 
-/** The items of ElastiCache's lists in one Region, by the name of the list. */
+/** The items in one Region's ElastiCache lists, by list name. */
 type Lists = Readonly<Record<string, readonly object[]>>;
 
 interface Account {
   readonly regions: Readonly<Record<string, readonly Lists[]>>;
-  /** The host behind each CNAME. */
+  /** The target of each CNAME. */
   readonly records?: Readonly<Record<string, string>>;
   /** Actions or services that are denied. */
   readonly denied?: readonly string[];
-  /** By Region: a name that is protected there, and its deployment. */
+  /** A protected name and its deployment, by Region. */
   readonly deployed?: Readonly<Record<string, readonly string[]>>;
-  /** The ECS services of each Region. */
+  /** The ECS services in each Region. */
   readonly services?: Readonly<Record<string, readonly MockService[]>>;
-  /** The rules of each security group, as EC2 shows them. Other groups do not exist. */
+  /** Each security group's rules, as EC2 returns them. No other groups exist. */
   readonly securityGroups?: Readonly<Record<string, object>>;
-  /** Sees each call, and may return another body for its answer. */
+  /** Is called for each request, and can return a different response body. */
   readonly intercept?: (call: {
     readonly action: string;
     readonly body: string;
@@ -47,7 +47,7 @@ export const cache = (id: string, group: object = {}, node: object = {}): Lists 
     },
   ],
 });
-/** `zones` has the last letter of each subnet's Availability Zone. */
+/** `zones` contains the last letter of each subnet's Availability Zone. */
 export const subnets = (name: string, zones = 'a'): Lists => {
   const Subnet = [...zones].map((zone, at) => ({
     SubnetIdentifier: `subnet-${at + 1}`,
@@ -81,7 +81,7 @@ export const serverless = (name: string, more: object = {}): Lists => ({
     },
   ],
 });
-/** One member of a Global Datastore. Both have the same id. */
+/** One member of a Global Datastore. Both members have the same id. */
 export const datastore = (id: string, group: object = {}): readonly Lists[] => {
   const global = { GlobalReplicationGroupId: `ldgnf-${id}` };
   const GlobalReplicationGroupMember = Object.entries({ [home]: 'PRIMARY', [away]: 'SECONDARY' }).map(
@@ -103,7 +103,7 @@ const xml = (value: unknown): string =>
         .join('')
     : String(value);
 
-/** One item on each page. A node shows its endpoint only on request. */
+/** Returns one item per page. A node's endpoint is only included on request. */
 const pageOf = (query: URLSearchParams, all: readonly Lists[]): object => {
   const list = String(query.get('Action')).replace('Describe', '');
   const items = all.flatMap((lists) => lists[list] ?? []);
@@ -133,7 +133,7 @@ const denialOf = (service: string): readonly [number, string] => {
   return [403, xml({ ErrorResponse: { Error: { Code: 'AccessDenied' } } })];
 };
 
-/** Each subnet has the block 10.0.1.0/24. */
+/** Each subnet has the CIDR block 10.0.1.0/24. */
 const ec2 = (query: URLSearchParams, { securityGroups = {} }: Account): object => {
   const id = query.get('Filter.1.Value.1') ?? '';
   const subnet = { subnetId: id, vpcId: id.replace('subnet', 'vpc'), cidrBlock: '10.0.1.0/24' };
@@ -151,7 +151,7 @@ const ecsAnswer = (ask: () => object): readonly [number, string] => {
   }
 };
 
-/** Answers as AWS would for this account. The subnet `subnet-x` is in `vpc-x`, unless a subnet group has it. */
+/** Responds as AWS would for this account. The subnet `subnet-x` is in `vpc-x` unless it belongs to a subnet group. */
 export const serverOf = (account: Account): Server => {
   const { regions, denied = [], deployed = {}, services = {} } = account;
   const ecs = new Map(Object.entries(services).map(([region, these]) => [region, mockEcs(these, { denied })]));
@@ -213,7 +213,7 @@ const members = [
   subnets('caches', 'abc'),
 ];
 
-/** Two Global Datastores, two replication groups, a lone node, two serverless caches and a Memcached cluster. */
+/** Two Global Datastores, two replication groups, a standalone node, two serverless caches and a Memcached cluster. */
 export const mixedAccount: Account = {
   regions: {
     [home]: [

@@ -1,13 +1,13 @@
 import type { ContainerDefinition, Service } from '@aws-sdk/client-ecs';
 
-/** An ECS service, as far as `gdf init` reads it. */
+/** The parts of an ECS service that `gdf init` reads. */
 export interface MockService {
   readonly cluster: string;
   readonly name: string;
   readonly containers: readonly ContainerDefinition[];
-  /** Services with the same family share their task definition. */
+  /** Services in the same family share a task definition. */
   readonly family?: string;
-  /** Replaces members of what ECS shows. */
+  /** Overrides members of the ECS response. */
   readonly shown?: Service;
 }
 
@@ -40,8 +40,8 @@ interface Request {
 }
 
 /**
- * The ECS of one Region, with its token buckets. `denied` has actions and clusters. `answer` throws as the SDK does.
- * https://docs.aws.amazon.com/AmazonECS/latest/APIReference/request-throttling.html
+ * Simulates ECS in one Region, including its token buckets. `denied` lists actions and clusters. `answer` throws like
+ * the SDK. https://docs.aws.amazon.com/AmazonECS/latest/APIReference/request-throttling.html
  */
 export const mockEcs = (
   services: readonly MockService[],

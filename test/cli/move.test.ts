@@ -42,18 +42,18 @@ const reading = (
 const offersDeletion = (ending: unknown): boolean => JSON.stringify(ending).includes('delete-replication-group');
 
 test.each([
-  ['a restore has left', true, reading(available, leftover)],
+  ['a restore left behind', true, reading(available, leftover)],
   ['could not be created', true, reading(available, { ...leftover, status: 'create-failed' })],
   ['is being created', false, reading(available, { ...leftover, status: 'creating' })],
-  ['no restore made', false, reading(available, available)],
+  ['was not created by a restore', false, reading(available, available)],
   ['is in a Global Datastore', false, reading(available, member)],
-  ['a parameter names', false, reading(available, leftover, ledAway)],
-])('a cluster that %s stops a move; its deletion is offered: %s', (_, isOffered, read) => {
+  ['a parameter points to', false, reading(available, leftover, ledAway)],
+])('a cluster that %s blocks a move; deleting it is offered: %s', (_, isOffered, read) => {
   const ending = whyNoRestore(move, { reading: read, dryRun: { obstacles: [] } });
   expect([ending?.outcome, offersDeletion(ending)]).toEqual(['held', isOffered]);
 });
 
-test('a move needs no earlier backup, but a finding against the restore stops it', () => {
+test('a move does not need an earlier backup, but a restore finding blocks it', () => {
   const dryRun = { obstacles: ['there is no complete backup in this Region'] };
   const findings = [{ reason: 'RestoreWouldFail', subject: 'login', detail: 'No secret', todo: 'Store it.' }];
   expect(whyNoRestore(move, { reading: reading(available), dryRun })).toBeUndefined();
@@ -63,22 +63,22 @@ test('a move needs no earlier backup, but a finding against the restore stops it
 });
 
 test.each([
-  ['a backup runs', false, reading({ status: 'snapshotting' }, leftover)],
-  ['a rollback has ended', true, reading(leftover)],
+  ['a backup is running', false, reading({ status: 'snapshotting' }, leftover)],
+  ['a rollback has finished', true, reading(leftover)],
   ['a higher epoch is published', true, reading(available, leftover, ledAway)],
-])('if %s meanwhile, a move stops: %s', (_, stops, later) => {
+])('if %s in the meantime, the move stops: %s', (_, stops, later) => {
   expect(whyOvertaken(move, [reading(available), later]) !== undefined).toBe(stops);
 });
 
 test.each([
-  ['the DNS record has not followed', available, ['the record was not changed']],
+  ['the DNS record has not been updated', available, ['the record was not changed']],
   ['it is in a Global Datastore', member, []],
-])('after a move, the deletion of the old cluster is not offered if %s', (_, source, degraded) => {
+])('after a move, deleting the old cluster is not offered if %s', (_, source, degraded) => {
   const report = { degraded, closedAt: now.toISOString() };
   expect(offersDeletion(moved(move, { ...manifest, report, reading: reading(source) }))).toBe(false);
 });
 
-test('a move that has stopped warns of a missing path before it offers to go on', () => {
+test('a stopped move warns about missing connectivity before it offers to continue', () => {
   const stopped = { outcome: 'held', summary: 's', offers: [['Again', 'command']] } as const;
   const { facts } = withPathWarning({ ...move, cache: { ...catalog, network: {} } }, stopped);
   expect(JSON.stringify(facts)).toContain('NeedsPath');

@@ -50,7 +50,7 @@ const downCache = (name: string, more: object = {}): CacheReading => {
   };
 };
 
-test('39 healthy datastores take one line each, and four more', () => {
+test('39 healthy datastores take one line each, plus four lines', () => {
   const lines = overviewOf({ datastores: Array.from({ length: 39 }, (_, index) => statusOf(`cache-${index}`)) });
   expect(lines).toHaveLength(43);
   expect(textOf(lines)).toMatch(/\ncache-38 +accepted +us-east-1 +us-west-2\n\nNothing to do\.$/);
@@ -75,14 +75,14 @@ test.each<[string, Partial<Status>, RegExp]>([
     { regions: [reportOf(east), { ...reportOf(west), published: answered(undefined) }] },
     /b in us-west-2: parameter points to: nothing yet/,
   ],
-])('a row that says %s has its reason below the table', (cell, changes, reason) => {
+])('a row that shows %s has its reason below the table', (cell, changes, reason) => {
   const text = textOf(overviewOf({ datastores: [statusOf('a'), statusOf('b', changes)] }));
   expect(text).toMatch(new RegExp(`^b +${cell} +us-east-1`, 'm'));
   expect(text).toMatch(reason);
   expect(text).not.toContain('Nothing to do');
 });
 
-test('gdf restore --all is advised only if a restore is the step of every cache that is down', () => {
+test('gdf restore --all is only suggested if every cache that is down needs a restore', () => {
   const caches = [downCache('a'), downCache('b')];
   expect(textOf(overviewOf({ caches }))).toMatch(
     /^If the cluster does not recover soon: \S+ restore --all --sandbox$/m,
@@ -91,14 +91,14 @@ test('gdf restore --all is advised only if a restore is the step of every cache 
   expect(textOf(overviewOf({ caches: [...caches, full] }))).toMatch(/ restore a b --sandbox\nc: Free memory/);
 });
 
-test.each([80, 100, 120])('long names are not cut, and fit into %i columns', (width) => {
+test.each([80, 100, 120])('long names are not truncated and fit in %i columns', (width) => {
   const name = 'checkout-recommendations-production-eu';
   const lines = overviewOf({ caches: [downCache(name), downCache('b')] }).flatMap((line) => fitted(line, width));
   expect(lines.filter((line) => rendered(line, false).length > width)).toEqual([]);
   expect(textOf(lines)).toContain(`${name}  DOWN, 60 min`);
 });
 
-test('whatever the details style as a warning is repeated, whatever its words', () => {
+test('anything that the detail view styles as a warning is repeated, regardless of its wording', () => {
   const details = [
     'a fact',
     warning('a line'),
@@ -127,7 +127,7 @@ test.each([
     'Each backed-up cache: Run a test: script/gdf restore --all --profile p --test',
   ],
   ['a b c test', 'restore % --existing', 'Each backed-up cache: Run a test: script/gdf restore a b c test --existing'],
-])('for %s, the step "%s" is printed once, and acts on no other cache', (names, command, expected) => {
+])('for %s, the step "%s" is printed once and does not affect any other cache', (names, command, expected) => {
   const lines = noteLines(cachesNamed('a b c test'), ({ name }) =>
     names.split(' ').includes(name) ? [warning(`Run a test: script/gdf ${command.replace('%', name)}`)] : [],
   );
@@ -137,12 +137,12 @@ test.each([
 test.each([
   ['a b c d e f', 'Each backed-up cache except c'],
   ['a b c d e', 'a, b, d, e'],
-])('of %s, a warning for all but c begins with "%s"', (names, label) => {
+])('among %s, a warning for all but c begins with "%s"', (names, label) => {
   const lines = noteLines(cachesNamed(names), ({ name }) => (name === 'c' ? [] : [warning('Look.')]));
   expect(textOf(lines)).toBe(`${label}: Look.`);
 });
 
-/** A datastore with a service of the same name in both Regions, and no path between them. */
+/** A datastore with a service of the same name in both Regions, and no connectivity between them. */
 const withServices = (name: string, stateIn: (region: string) => Partial<PlacedState>): Status => {
   const [status, service] = [statusOf(name), { cluster: 'prod', service: name }];
   const network = Object.entries(datastore.network).map(([region, each]) => [
@@ -160,13 +160,13 @@ const withServices = (name: string, stateIn: (region: string) => Partial<PlacedS
   };
 };
 
-test('the same finding of a service in two Regions takes one line', () => {
+test('the same finding for a service in two Regions takes one line', () => {
   const findings = [{ reason: 'RestartRisky', detail: 'why' }];
   const text = textOf(overviewOf({ datastores: [statusOf('a'), withServices('b', () => ({ findings }))] }));
   expect(text.match(/.*RestartRisky.*/g)).toEqual(['b: RestartRisky in us-east-1 and us-west-2: why']);
 });
 
-test('the services of a Region that is not watched take one line for all caches', () => {
+test('the services in an unmonitored Region take one line for all caches', () => {
   const stateIn = (region: string) => (region === west ? ({ state: 'unknown', detail: 'why' } as const) : {});
   const text = textOf(overviewOf({ datastores: ['a', 'b'].map((name) => withServices(name, stateIn)) }));
   expect(text.match(/.*: why.*/g)).toEqual([
@@ -175,16 +175,19 @@ test('the services of a Region that is not watched take one line for all caches'
 });
 
 test.each([
-  [false, 'does not answer', { ...reportOf(east), group: dark, published: dark }],
+  [false, 'is not responding', { ...reportOf(east), group: dark, published: dark }],
   [true, 'answers', reportOf(east)],
-])('the overview says that no service uses a cache that is down: %s, if its Region %s', (isSaid, _, report) => {
-  const down = (name: string): Status => ({
-    ...withServices(name, (region) => (region === east ? { state: 'unknown', isSilent: true } : {})),
-    regions: [report, reportOf(west)],
-    availability: { state: 'unserved', detail: 'why' },
-  });
-  expect(textOf(overviewOf({ datastores: [down('a'), down('b')] })).includes('No listed ECS service')).toBe(isSaid);
-});
+])(
+  'whether the overview reports that no service uses a cache that is down is %s if its Region %s',
+  (isSaid, _, report) => {
+    const down = (name: string): Status => ({
+      ...withServices(name, (region) => (region === east ? { state: 'unknown', isSilent: true } : {})),
+      regions: [report, reportOf(west)],
+      availability: { state: 'unserved', detail: 'why' },
+    });
+    expect(textOf(overviewOf({ datastores: [down('a'), down('b')] })).includes('No listed ECS service')).toBe(isSaid);
+  },
+);
 
 test.each<[string, Partial<PlacedState>[]]>([
   ['ok', [{}, { isIdle: true }]],
@@ -193,7 +196,7 @@ test.each<[string, Partial<PlacedState>[]]>([
   ['no tasks', [{ isIdle: true }]],
   ['at risk', [{ findings: [{ reason: 'RestartWouldFail', detail: '' }] }]],
   ['stuck', [{ state: 'restarting' }, { state: 'stuck' }]],
-])('the column SERVICES says %s for %j', (cell, changes) => {
+])('the SERVICES column shows %s for %j', (cell, changes) => {
   const service = { cluster: 'c', service: 's', region: east, state: 'follows', detail: '' } as const;
   expect(textOf([servicesCell(changes.map((each) => ({ ...service, ...each }))) ?? ''])).toBe(cell);
 });

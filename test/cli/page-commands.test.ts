@@ -16,7 +16,7 @@ import { allPages, question } from '../functions/paging/a-page-of-each-kind.ts';
 import { messageOf, printed } from '../support/printed.ts';
 import { argumentsOf, parseOnly } from './parse-only.ts';
 
-/** A Step Functions that notes what gdf would start, and refuses it. */
+/** A fake Step Functions that records what gdf tries to start, and rejects it. */
 const started: { stateMachineArn: string; name: string; input: string }[] = [];
 const server = createServer(async (request, response) => {
   const body = await text(request);
@@ -47,12 +47,12 @@ const requests: readonly Omit<PageRequest, 'why'>[] = [
 ];
 
 test.each([...new Map(requests.map((request) => [printed(commandOf(request)), request]))])(
-  '%s starts the execution that its page shows below it',
+  '%s starts the execution that is shown below it in the page',
   async (command, { region, machine = 'failover', input }) => {
-    // gdf refuses the placeholder, as the workflow would.
+    // gdf rejects the placeholder, as the workflow would.
     const words = argumentsOf(command).map(named);
     const port = String((server.address() as AddressInfo).port);
-    // Except for a backup, gdf begins with a dry run of the same request.
+    // Except for a backup, gdf starts with a dry run of the same request.
     const isDry = machine !== 'backup';
     started.length = 0;
     const run = program.parseAsync([...words, ...(isDry ? ['--yes'] : []), '--sandbox', '--port', port], {
@@ -69,13 +69,13 @@ test.each([...new Map(requests.map((request) => [printed(commandOf(request)), re
   },
 );
 
-test('gdf accepts every other command of a page', async () => {
+test('gdf accepts every other command in a page', async () => {
   const lines = allPages.flatMap(([, { commands = [] }]) => commands.flatMap(({ gdf }) => gdf ?? [])).map(printed);
   expect(lines.map((line) => line.split(' ')[1])).toEqual(expect.arrayContaining(['approve', 'acknowledge', 'status']));
   for (const line of lines) await parseOnly(line);
 });
 
-test('in the terminal of the sandbox, the commands of a page reach only the sandbox', () => {
+test("in the sandbox's terminal, a page's commands only affect the sandbox", () => {
   const facts = ['Read `gdf status` first.', 'To view it, run: gdf history. Then wait.'];
   const { subject, body: message } = messageOf({ ...question, facts });
   const entry = { at: 0, kind: 'page', region, name: 'failover', detail: { subject, message } } as const;
@@ -87,7 +87,7 @@ test('in the terminal of the sandbox, the commands of a page reach only the sand
   expect(narrow).toContainEqual(expect.stringMatching(/aws .* send-task-success .* --task-output '{.*}'$/));
 });
 
-test('gdf ready --page names a topic that refuses the page, and one that nobody reads', () => {
+test('gdf ready --page reports a topic that rejects the page and a topic without subscribers', () => {
   const tested = [
     { region, way: 'plain', subscriptions: 2 },
     { region, way: 'pager', subscriptions: 0 },
@@ -99,7 +99,7 @@ test('gdf ready --page names a topic that refuses the page, and one that nobody 
   );
 });
 
-test('the sandbox shows no link to the real console', () => {
+test('the sandbox does not link to the real console', () => {
   const { subject, body: message } = messageOf(question);
   const entry = { kind: 'page', at: 0, name: 'failover', detail: { subject, message } } as const;
   expect(message.match(/https:/g)).toHaveLength(2);

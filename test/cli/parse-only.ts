@@ -1,19 +1,24 @@
 import { withCommandFirst } from '../../cli/habits.ts';
 import { program } from '../../cli/program.ts';
 
-/** The words that a shell makes of a command line, without the program. */
+/** Splits a command line into arguments as a shell would, without the program name. */
 export const argumentsOf = (line: string): string[] =>
   [...line.matchAll(/(?:'[^']*'|\\'|[^\s'])+/g)]
     .map(([word]) => word.replace(/'([^']*)'|\\(')/g, (_, quoted, quote) => quoted ?? quote))
     .slice(1);
 
-/** Set while a command line is only parsed. Other tests in this process share the program, and need its actions. */
+/**
+ * Set while a command line is only being parsed. Other tests in this process share the program and need its actions.
+ */
 let parsed: ((options: Record<string, unknown>) => never) | undefined;
 
 for (const command of [program, ...program.commands]) command.exitOverride();
 program.hook('preAction', (_, command) => parsed?.(command.opts()));
 
-/** The options that the real parser finds in a command line. The command is not run. Rejects if gdf refuses the line. */
+/**
+ * Returns the options that the real parser finds in a command line, without running the command. Rejects if the line is
+ * invalid.
+ */
 export const parseOnly = async (line: string): Promise<Record<string, unknown>> => {
   let found: Record<string, unknown> | undefined;
   parsed = (options) => {

@@ -20,7 +20,7 @@ test.each([
   expect(outlasts({ configured, read: answered(parameterOf(value)) }, '2026-11-23T14:00:00.000Z')).toBe(isLost);
 });
 
-test('a switch is named with its person, its end and its reason', () => {
+test('a switch is described with its owner, end time and reason', () => {
   const value = { automation: 'approve', by: 'grace', until: '2026-11-24T10:00:00+01:00', reason: 'link flaps' };
   expect(switchText(parameterOf(value), now)).toBe('approve, set by grace, until 2026-11-24 09:00:00 UTC: link flaps');
 });
@@ -45,6 +45,6 @@ test.each([
   ['2026-11-31', 'is not a valid time'],
   ['2026-11-23T11:59Z', 'is not in the future'],
   ['31d', 'more than 30 days'],
-])('a pause until %s is refused with "%s"', (text, why) => {
+])('a pause until %s is rejected with "%s"', (text, why) => {
   expect(() => instantOf(text, new Date(now))).toThrow(why);
 });

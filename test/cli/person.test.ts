@@ -4,8 +4,8 @@ import { expect, test } from '@jest/globals';
 const atATerminal = ['--import', './test/cli/at-a-terminal.ts'];
 
 test.each([
-  ['a personal login is the name', 'grace', atATerminal, /^grace$/],
-  ['a shared login is asked for a name', 'root', atATerminal, /^ada$/],
+  ['a personal login is used as the name', 'grace', atATerminal, /^grace$/],
+  ['a shared login prompts for a name', 'root', atATerminal, /^ada$/],
   ['without a terminal, a shared login needs --by', 'root', [], /Add --by/],
 ])('%s', (_, login, flags, expected) => {
   const program = `import { personBehind } from './cli/operator/person.ts';

@@ -30,7 +30,7 @@ const gdfProxy = async (options: string, answer: (id: string) => Answer = group,
   return gdfOn(aws, `proxy sessions ${options}`, { environment: { ...keys, ...environment } });
 };
 
-test('gdf proxy writes the endpoints that ElastiCache reports, for loopback only; a dry run writes nothing', async () => {
+test('gdf proxy writes the endpoints that ElastiCache reports and listens only on loopback; a dry run writes nothing', async () => {
   const folder = path.join(root, 'new/proxy');
   expect((await gdfProxy(`--to ${folder} --dry-run`)).out).toContain('Would write haproxy.cfg');
   expect(existsSync(folder)).toBe(false);
@@ -41,7 +41,7 @@ test('gdf proxy writes the endpoints that ElastiCache reports, for loopback only
   expect(text.match(/(?<=setenv PROXY_(LISTEN|STATUS) ).+/g)).toEqual(['127.0.0.1:6379', '127.0.0.1:8404']);
 });
 
-test('gdf proxy asks for a restart when it replaces files, and its URL follows PROXY_LISTEN', async () => {
+test('gdf proxy asks for a restart when it replaces files, and its URL reflects PROXY_LISTEN', async () => {
   const folder = path.join(root, 'older');
   writeInto(folder, proxyFiles({ datastore: 'sessions', members: [], tls: false }));
   const { out } = await gdfProxy(`--to ${folder}`, group, { PROXY_LISTEN: ':7000' });
@@ -55,7 +55,7 @@ test.each<[string, (id: string) => Answer, RegExp]>([
     (id) => (id.endsWith('use1') ? [503, ''] : group(id)),
     /^gdf: .*sessions-use1 in us-east-1.*\n$/,
   ],
-])('gdf proxy refuses %s in one line, and writes nothing', async (_, answer, line) => {
+])('gdf proxy rejects %s with one line and writes nothing', async (_, answer, line) => {
   const folder = path.join(root, 'refused');
   expect(await gdfProxy(`--to ${folder}`, answer)).toEqual({ status: 2, out: '', err: expect.stringMatching(line) });
   expect(existsSync(folder)).toBe(false);
@@ -66,14 +66,14 @@ test.each([
   ['sessions', { access: { tls: true, auth: { iam: { user: 'failover' } } } }, 'sign a token for each member'],
   ['sessions', { clusterMode: true }, 'is in cluster mode'],
   ['catalog', {}, 'restart your service'],
-])('no proxy serves %s with %j: %s', (name, change, remedy) => {
+])('the proxy does not support %s with %j: %s', (name, change, remedy) => {
   const [, sessions] = proxiedDatastore(config, undefined);
   expect(() => proxiedDatastore({ ...config, datastores: { sessions: { ...sessions, ...change } } }, name)).toThrow(
     remedy,
   );
 });
 
-test("gdf replaces only the same datastore's files, and only if they differ", () => {
+test("gdf only replaces the same datastore's files, and only if they differ", () => {
   const folder = path.join(root, 'again');
   const plan = { datastore: 'sessions', members: [], tls: false };
   writeInto(folder, proxyFiles(plan));
@@ -96,11 +96,11 @@ test.each([
   [{ datastore: 'a\nb' }, 'not a valid datastore name'],
   [{ nameserver: '127.0.0.1:53 #' }, 'not an IPv4 address with a port'],
   [{ addresses: { 'a.example': 'none backup' } }, 'not an IPv4 address'],
-])('%j does not get into haproxy.cfg', (change, problem) => {
+])('%j never reaches haproxy.cfg', (change, problem) => {
   expect(() => proxyFiles({ datastore: 'sessions', members: [member], tls: true, ...change })).toThrow(problem);
 });
 
-/** What HAProxy gets if bash runs the printed command, and the printed URL. */
+/** Returns what HAProxy receives when bash runs the printed command, and the printed URL. */
 const pasted = (change: object, environment = {}, exported: object = environment) => {
   const lines = instructions({ folder: 'proxy', hasLogin: false, environment, ...change });
   const [command, url] = lines.filter((line) => line.startsWith('  ')).map((line) => line.trim());
@@ -122,12 +122,12 @@ test.each([
   ['[fd00::1]:6380', 'redis://[fd00::1]:6380'],
   ['/run/my cache.sock', 'unix:///run/my%20cache.sock'],
   ['unix@/run/cache.sock', 'unix:///run/cache.sock'],
-])('the command keeps PROXY_LISTEN=%s, also if only gdf had it, and the URL is %s', (listen, url) => {
+])('the command preserves PROXY_LISTEN=%s even if it was only set for gdf, and the URL is %s', (listen, url) => {
   expect(pasted({}, { PROXY_LISTEN: listen }, {})).toMatchObject({ listen, url });
   expect(onListenAddress({ PROXY_LISTEN: listen })).toEqual([]);
 });
 
-test.each(['6380', ':0', 'cache.sock', 'abns@cache:1'])('no URL names %s, so the command has the default', (listen) => {
+test.each(['6380', ':0', 'cache.sock', 'abns@cache:1'])('%s has no URL, so the command uses the default', (listen) => {
   expect(pasted({}, { PROXY_LISTEN: listen })).toMatchObject({
     listen: '127.0.0.1:6379',
     url: 'redis://127.0.0.1:6379',
@@ -135,7 +135,7 @@ test.each(['6380', ':0', 'cache.sock', 'abns@cache:1'])('no URL names %s, so the
   expect(onListenAddress({ PROXY_LISTEN: listen })).toEqual([expect.stringContaining(listen)]);
 });
 
-test("the sandbox's password and the folder reach HAProxy unchanged, and the login for AWS does not", () => {
+test("the sandbox's password and the folder reach HAProxy unchanged, but the credentials for AWS do not", () => {
   const password = "a!&#$HOME^<>'b";
   const forAws = { CACHE_USER: 'app', CACHE_PASSWORD: 'secret', PROXY_CA_FILE: '/etc/ca' };
   expect(pasted({ folder: '-my proxy', hasLogin: true, sandbox: { password } }, forAws)).toMatchObject({
@@ -148,7 +148,7 @@ test("the sandbox's password and the folder reach HAProxy unchanged, and the log
   expect(pasted({}, forAws)).toMatchObject({ user: '', password: '', url: 'redis://127.0.0.1:6379' });
 });
 
-test('a real login has a quoted placeholder, its user, and advice only for what is not set', () => {
+test('real credentials get a quoted placeholder, their user name, and advice only for unset variables', () => {
   expect(instructions({ folder: 'proxy', hasLogin: true, environment: {} })[1]).toContain("CACHE_PASSWORD='PASSWORD'");
   expect(pasted({ hasLogin: true }).notes).toMatch(/Percent-encode.*CACHE_USER.*PROXY_LISTEN=.*PROXY_STATUS=/s);
   const all = { CACHE_USER: 'app', CACHE_PASSWORD: 'secret', PROXY_LISTEN: ':1', PROXY_STATUS: ':2' };
@@ -159,7 +159,7 @@ test('a real login has a quoted placeholder, its user, and advice only for what 
   });
 });
 
-test('the command keeps the epoch file and stale reads, also if only gdf had them', () => {
+test('the command preserves the epoch file and stale reads even if they were only set for gdf', () => {
   const environment = { PROXY_EPOCH_FILE: '/var/my epoch', PROXY_STALE_READS: 'true' };
   expect(instructions({ folder: 'proxy', hasLogin: false, environment })[1]).toContain(
     "PROXY_EPOCH_FILE='/var/my epoch' PROXY_STALE_READS=true haproxy",

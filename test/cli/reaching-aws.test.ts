@@ -26,7 +26,7 @@ const files = {
     `[profile web]\nweb_identity_token_file = ${caFile}\n${role}`,
   ].join('\n'),
   ...cached(startUrl, { expiresAt: '2099-01-01T00:00:00Z' }),
-  // The token of the session is over, and must be renewed first.
+  // The session token has expired and must be refreshed first.
   ...cached('work', { expiresAt: '2020-01-01T00:00:00Z', clientId: 'c', clientSecret: 's', refreshToken: 'r' }),
 };
 
@@ -38,7 +38,7 @@ describe('signing in', () => {
   ])('the profile "%s" signs in, and every call goes through the proxy', async (profile, key) => {
     const aws = await fakeAws();
     const proxy = await fakeProxy(aws);
-    // Without the proxy, nothing answers with TLS.
+    // Without the proxy, nothing is listening with TLS.
     const environment = { HTTPS_PROXY: `ada:secret@${proxy.address}`, FAKE_AWS_PORT: String(aws.plainPort) };
     expect(await gdfOn(aws, `${pause} --profile ${profile}`, { files, environment })).toMatchObject({
       status: 0,
@@ -51,14 +51,14 @@ describe('signing in', () => {
     });
   });
 
-  test('a role is assumed in the witness Region, or in a member Region if that is lost', async () => {
+  test('a role is assumed in the witness Region, or in a member Region if the witness Region is down', async () => {
     const aws = await fakeAws(({ host }) => (host.startsWith(`sts.${config.witness}`) ? [503, ''] : undefined));
     expect(await gdfOn(aws, `${pause} --profile role`, { files })).toMatchObject({ status: 0, err: '' });
     const asked = aws.calls.filter(({ action }) => action === 'AssumeRole').map(({ host }) => host.split('.')[1]);
     expect([...new Set(asked)]).toEqual([config.witness, 'us-west-2']);
   });
 
-  test('a profile that does not exist is refused, and no other credentials are taken', async () => {
+  test('an unknown profile is rejected, without falling back to other credentials', async () => {
     const { status, err } = await gdfOn(await fakeAws(), `${pause} --profile sesion`, { files, environment: keys });
     expect({ status, err }).toEqual({ status: 2, err: "gdf: unknown profile 'sesion': did you mean session?\n" });
   });
@@ -66,7 +66,7 @@ describe('signing in', () => {
 
 describe('the account', () => {
   test.each([pause, 'status'])(
-    'gdf %s refuses credentials of another account, which one STS proves',
+    'gdf %s rejects credentials that any one STS endpoint reports as belonging to another account',
     async (command) => {
       const aws = await fakeAws(({ host, action }) =>
         host.startsWith('sts.us-east-1') ? result(action, '<Account>444455556666</Account>') : [503, ''],
@@ -80,7 +80,7 @@ describe('the account', () => {
     },
   );
 
-  test('an STS that fails everywhere blocks nothing, and gdf says what it could not check', async () => {
+  test('an STS failure in every Region does not block gdf, which reports what it could not verify', async () => {
     const aws = await fakeAws(({ host }) => (host.startsWith('sts.') ? [503, ''] : undefined));
     const { status, err } = await gdfOn(aws, pause, { environment: keys });
     expect({ status, err }).toEqual({
@@ -90,7 +90,7 @@ describe('the account', () => {
   });
 });
 
-test('gdf status names a policy that denies its calls, once for each action, below the table', async () => {
+test('gdf status reports a policy that denies its calls below the table, once per action', async () => {
   const message =
     'User: ada is not authorized to perform: ssm:GetParameters with an explicit deny in a service control policy';
   const denial = JSON.stringify({ __type: 'AccessDeniedException', message });
@@ -100,7 +100,7 @@ test('gdf status names a policy that denies its calls, once for each action, bel
   expect(err).toMatch(/^access is denied in us-east-1: an explicit deny in a service control policy forbids .*\n$/);
 });
 
-test('gdf status --watch ends quietly when its reader closes the pipe', async () => {
+test('gdf status --watch exits quietly when its reader closes the pipe', async () => {
   const ended = await gdfOn(await fakeAws(), 'status --watch', { environment: keys }, ({ stdout }) => {
     stdout?.push(null);
     stdout?.once('end', () => stdout.destroy());
@@ -109,7 +109,7 @@ test('gdf status --watch ends quietly when its reader closes the pipe', async ()
 });
 
 describe('an endpoint', () => {
-  test('of the named profile is used and printed, and that of the default profile is not', async () => {
+  test("in the named profile is used and printed, and the default profile's is not", async () => {
     const [aws, usual, named] = [await fakeAws(), await fakeAws(), await fakeAws()];
     const profiles = `[default]\nendpoint_url = ${usual.url}\n[profile local]\nendpoint_url = ${named.url}\naws_access_key_id = k\naws_secret_access_key = s`;
     const { err } = await gdfOn(aws, `${pause} --profile local`, { files: { config: profiles } });
@@ -117,7 +117,7 @@ describe('an endpoint', () => {
     expect([aws, usual, named].map(({ writes }) => writes().length)).toEqual([0, 0, 2]);
   });
 
-  test('of one service is used and printed', async () => {
+  test('for one service is used and printed', async () => {
     const [aws, other] = [await fakeAws(), await fakeAws()];
     const { err } = await gdfOn(aws, pause, { environment: { ...keys, AWS_ENDPOINT_URL_SSM: other.url } });
     expect(err).toBe(`Calls to SSM go to ${other.url}, as set by AWS_ENDPOINT_URL_SSM.\n`);
@@ -125,7 +125,7 @@ describe('an endpoint', () => {
   });
 
   test.each(['AWS_ENDPOINT_URL_SSM', 'AWS_IGNORE_CONFIGURED_ENDPOINT_URLS'])(
-    'of --sandbox outranks %s',
+    'from --sandbox takes precedence over %s',
     async (name) => {
       const [aws, sandbox] = [await fakeAws(), await fakeAws()];
       const environment = { [name]: name.endsWith('SSM') ? aws.url : 'true' };
@@ -136,7 +136,7 @@ describe('an endpoint', () => {
 });
 
 describe('the network', () => {
-  test('a host under NO_PROXY is called directly, with the ca_bundle of the profile', async () => {
+  test("a host in NO_PROXY is called directly, using the profile's ca_bundle", async () => {
     const aws = await fakeAws();
     const proxy = await fakeProxy(aws);
     const environment = { ...keys, AWS_CA_BUNDLE: '', https_proxy: proxy.address, NO_PROXY: 'us-east-1.amazonaws.com' };
@@ -157,7 +157,7 @@ describe('the network', () => {
     expect(proxy && isExempt(proxy, { host: 'ssm.us-east-1.amazonaws.com', port: 443 })).toBe(isDirect);
   });
 
-  test('a proxy that refuses is named, without its password, and nobody is told to sign in again', async () => {
+  test('a proxy that rejects the call is reported without its password, and the user is not told to sign in again', async () => {
     const aws = await fakeAws();
     const { address } = await fakeProxy(aws, 407);
     const environment = { HTTPS_PROXY: `http://ada:secret@${address}` };
@@ -168,7 +168,7 @@ describe('the network', () => {
   test.each([
     ['', /^gdf: the server's certificate is not trusted .* AWS_CA_BUNDLE\n$/],
     ['/no/such.pem', /^gdf: AWS_CA_BUNDLE: \/no\/such.pem cannot be read .*\n$/],
-  ])('with AWS_CA_BUNDLE="%s", one line names that variable', async (AWS_CA_BUNDLE, line) => {
+  ])('with AWS_CA_BUNDLE="%s", a one-line error mentions that variable', async (AWS_CA_BUNDLE, line) => {
     const { status, err } = await gdfOn(await fakeAws(), 'status --profile legacy', {
       files,
       environment: { AWS_CA_BUNDLE },
@@ -176,7 +176,7 @@ describe('the network', () => {
     expect({ status, err }).toEqual({ status: 2, err: expect.stringMatching(line) });
   });
 
-  test('--timeout is the time for an answer, also for STS, and extends the deadlines of the SDK', async () => {
+  test("--timeout sets the response timeout, including for STS, and extends the SDK's timeouts", async () => {
     const silent = await fakeAws(() => new Promise(() => {}));
     const { out, err } = await gdfOn(silent, 'status sessions --timeout 0.1', { environment: keys });
     expect(err).toMatch(/STS did not respond within 0.1 s\n.*--timeout/);

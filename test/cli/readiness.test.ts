@@ -3,7 +3,7 @@ import { type Conclusion, rowLines } from '../../cli/ready/readiness.ts';
 import { withServiceVerdict } from '../../cli/services/service-readiness.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 
-test('a row of gdf ready has its heading, its notes, and each finding with its hints and its runbook section', () => {
+test('a gdf ready row has its heading, its notes, and each finding with its hints and runbook section', () => {
   const findings = [
     { text: 'blocking', isBlocking: true, hints: ['hint'], section: 'First' },
     { text: 'minor', isBlocking: false, hints: [], section: 'Second' },
@@ -20,7 +20,7 @@ test('a row of gdf ready has its heading, its notes, and each finding with its h
   ]);
 });
 
-test('while ECS services would not follow, gdf ready ends only with what is not ready', () => {
+test('while ECS services would not pick up a new endpoint, gdf ready ends with only what is not ready', () => {
   const verdicts = (['ready', 'unconfirmed', 'unready'] as const).map((state): Conclusion => ({ state, text: state }));
   const services = {
     datastore: 'sessions',

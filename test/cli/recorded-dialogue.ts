@@ -1,7 +1,9 @@
 import type { Dialogue } from '../../cli/runs/dialogue.ts';
 import { jsonText, type Line, rendered } from '../../cli/text.ts';
 
-/** A person who confirms everything, after `whileAsked`. `text` is all that they have read so far. */
+/**
+ * A user who confirms every prompt, after `whileAsked` has run. `text` returns everything they have been shown so far.
+ */
 export const recordedDialogue = (whileAsked?: () => Promise<void>): Dialogue & { readonly text: () => string } => {
   const read: Line[] = [];
   const show = (...lines: readonly Line[]): void => void read.push(...lines);

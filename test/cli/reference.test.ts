@@ -2,6 +2,6 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import { reference, referenceFile } from '../../cli/reference.ts';
 
-test('docs/cli.md equals the help texts; node cli/write-reference.ts writes it again', () => {
+test('docs/cli.md matches the help text; node cli/write-reference.ts regenerates it', () => {
   expect(readFileSync(referenceFile, 'utf8')).toBe(reference());
 });

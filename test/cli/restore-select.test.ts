@@ -6,7 +6,7 @@ import { unnamedDeployment as deployment } from '../../functions/contract/deploy
 import { hourMs, minuteMs } from '../../functions/shared/time.ts';
 import { aDoubt, ago, answered, away, catalog, denied, home, now } from '../functions/backups/a-backup.ts';
 
-/** A cache whose clients moved to a restored cluster in the other Region that long ago. */
+/** A cache whose clients moved to a restored cluster in the other Region this long ago. */
 const restored = (ms: number, unread: readonly string[] = []): CacheReading => {
   const epoch = { counter: 2, region: away };
   const read = {
@@ -23,22 +23,22 @@ const atItsHome = { ...old, cache: { ...catalog, home: away } };
 const goHome = { fresh: true, region: home } as const;
 
 test.each<[string, Partial<Batch>, CacheReading, string]>([
-  ['a restore of just now counts as done', {}, restored(minuteMs), 'unchanged'],
+  ['a recent restore counts as done', {}, restored(minuteMs), 'unchanged'],
   ['an earlier one is not listed', {}, old, 'omit'],
   ['an earlier one counts as done while the Region is lost', {}, restored(5 * hourMs, [home]), 'unchanged'],
-  ['a cache that cannot be read is not taken for healthy', {}, restored(0, [home, away]), 'skipped'],
-  ['the copy of a datastore is not restored', {}, { ...old, follows: 'sessions' }, 'omit'],
-  ['the copy of a datastore is tested', { request: { test: true } }, { ...old, follows: 'sessions' }, 'dryRun'],
-  ['a cache goes home', goHome, old, 'dryRun'],
-  ['a cache stays at its home when others go to theirs', goHome, atItsHome, 'unchanged'],
-  ['a named cache leaves its home', { ...goHome, all: undefined }, atItsHome, 'dryRun'],
+  ['a cache that cannot be read is not assumed to be healthy', {}, restored(0, [home, away]), 'skipped'],
+  ['the backup of a datastore is not restored', {}, { ...old, follows: 'sessions' }, 'omit'],
+  ['the backup of a datastore is tested', { request: { test: true } }, { ...old, follows: 'sessions' }, 'dryRun'],
+  ['a cache fails back', goHome, old, 'dryRun'],
+  ['a cache stays in its home Region when others fail back', goHome, atItsHome, 'unchanged'],
+  ['a named cache leaves its home Region', { ...goHome, all: undefined }, atItsHome, 'dryRun'],
   [
-    'one Region alone does not show that a cache has moved',
+    'a single Region is not enough to show that a cache has moved',
     { fresh: true, region: away },
     restored(0, [home]),
     'skipped',
   ],
-])('of several caches, %s', (_, options, reading, expected) => {
+])('with several caches, %s', (_, options, reading, expected) => {
   const batch: Batch = { all: true, names: [], request: {}, output: 'text', ...options };
   const selection = select(batch, { reading, runs: [], all: [reading, old] });
   expect(Object(selection).outcome ?? selection).toBe(expected);

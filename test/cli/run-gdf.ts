@@ -8,8 +8,8 @@ const program = path.join(import.meta.dirname, '../../cli/main.ts');
 const terminal = ['--import', path.join(import.meta.dirname, 'at-a-terminal.ts')];
 
 /**
- * Runs the command line as people do, but with only the given AWS settings. It has a terminal only if the environment
- * has `TYPED`: the line that a person types there.
+ * Runs the CLI as a user would, but with only the given AWS settings. It has a terminal only if the environment sets
+ * `TYPED`, the line that the user types.
  */
 export const runGdf = async (
   args: readonly string[],
@@ -17,7 +17,7 @@ export const runGdf = async (
   started: (child: ChildProcess) => void = () => {},
 ) => {
   const child = spawn(process.execPath, [...('TYPED' in environment ? terminal : []), program, ...args], {
-    // The SDK must neither ask a metadata service for credentials nor read a profile of this machine.
+    // The SDK must not query a metadata service for credentials or read this machine's profiles.
     env: {
       PATH: process.env.PATH,
       NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE,

@@ -9,7 +9,7 @@ const network = Object.fromEntries(
   Object.entries(sessions.network).map(([region, each]) => [region, { ...each, reachesOthers: false }]),
 );
 
-/** The only service is in us-east-1, without a path to the primary in us-west-2. */
+/** The only service is in us-east-1 and has no network path to the primary in us-west-2. */
 const leadOf = (service: Partial<PlacedState>, subject: { canSwitchOver?: true }) =>
   statusLead(
     { clients: { state: 'served', detail: 'a test write passed' }, todos: [] },
@@ -34,16 +34,19 @@ test.each<[string, Partial<PlacedState>, { canSwitchOver?: true }, RegExp]>([
     /us-west-2\.$/,
   ],
   ['uses a backed-up cache', {}, {}, /us-west-2\.$/],
-])('if the only service has no path to the cache, and %s, the status begins with that', (_, service, subject, todo) => {
-  const { line, todo: first, moreTodos } = leadOf(service, subject);
-  expect(line).toMatch(
-    /^The cache accepts writes: a test write passed\. No listed ECS service is known to be using the cache in us-west-2/,
-  );
-  expect(first).toMatch(todo);
-  expect([first, ...moreTodos]).not.toContain(nothingToDo);
-});
+])(
+  'if the only service has no path to the cache and %s, the status reports that first',
+  (_, service, subject, todo) => {
+    const { line, todo: first, moreTodos } = leadOf(service, subject);
+    expect(line).toMatch(
+      /^The cache accepts writes: a test write passed\. No listed ECS service is known to be using the cache in us-west-2/,
+    );
+    expect(first).toMatch(todo);
+    expect([first, ...moreTodos]).not.toContain(nothingToDo);
+  },
+);
 
-test('a service that follows and has no path keeps a status from the all-clear, but not from exit status 0', () => {
+test('a service that has the current endpoint but no path prevents the all-clear, but the exit status is still 0', () => {
   const groups = Object.keys(network).map((name) => ({ kind: 'parameter', name, state: 'served' }) as const);
   const cache = { ...sessions, dns: 'none' as const, network, ecsServices: { [east]: [web], [west]: [web] } };
   const leadWith = (isIdle?: true) =>

@@ -14,11 +14,11 @@ import { third, threeSessions, threeView } from '../support/three-regions.ts';
 
 const lost: World = { ...calm, primary: 'Region lost', checks: 20 };
 
-test('a paged outage is the verdict while no health check can be read', () => {
+test('a paged outage determines the verdict while no health check can be read', () => {
   expect(seenIn(lost, [[west, 'probe']]).status.availability.state).toBe('unserved');
 });
 
-test('a change that began before the call is not its promotion', () => {
+test('a change that began before the call is not attributed to that call', () => {
   const { status } = seenIn({ ...lost, change: 'promotion' });
   const regions = status.regions.map((each) => ({
     ...each,
@@ -30,7 +30,7 @@ test('a change that began before the call is not its promotion', () => {
   ]);
 });
 
-test('a standby whose cache works comes before the preferred one', () => {
+test('a standby with a working cache is chosen over the preferred one', () => {
   const standby = (region: string, isStandbyDown: boolean) =>
     ({
       ...seenIn({ ...lost, isStandbyDown }).status.regions[1],
@@ -44,7 +44,7 @@ test('a standby whose cache works comes before the preferred one', () => {
   expect(chosen).toEqual([west, third]);
 });
 
-test('a refused login is no proof of an outage, and leads to the secret', () => {
+test('rejected credentials do not prove an outage, and the advice points to the secret', () => {
   const { status } = seenIn({ ...lost, primary: 'WRONGPASS', isStandbyDown: true });
   expect([status.availability.state, nextStep(factsOfStatus(status)).code]).toEqual(['unknown', 'CorrectLogin']);
 });
@@ -57,18 +57,18 @@ test.each([
   const { status } = seenIn({ ...lost, primary });
   const alarmed = { ...status, regions: status.regions.map((each) => ({ ...each, alarms })) };
   expect(raisedAlarmsIn(alarmed).map(({ reason, region }) => `${reason} in ${region}`)).toEqual(raised);
-  // The journal may have stopped taking checks before the outage.
+  // The journal may have stopped recording checks before the outage.
   expect(raisedAlarmsIn({ ...alarmed, readAt: status.readAt + 600_000 })).toHaveLength(4);
 });
 
-/** The facts of a healthy primary, if the standby's Region has stored this. */
+/** The facts for a healthy primary, given this stored state in the standby's Region. */
 const factsWith = (standby: Partial<RegionReading>, isStandbyDown = false) => {
   const { status } = seenIn({ ...lost, primary: 'well', isStandbyDown });
   const regions = status.regions.map((each) => (each.region === west ? { ...each, ...standby } : each));
   return factsOfStatus({ ...status, regions });
 };
 
-test('a pass of Reconcile is no run to follow', () => {
+test('a Reconcile pass is not offered as a run to follow', () => {
   const kinds = ['run-1', reconcileOwner('1')].map((owner) => {
     const claim = { ...claimBy('run-1'), owner };
     return factsWith({ incident: answered({ datastore: 'sessions', claim }) }).underWay?.kind;
@@ -76,7 +76,7 @@ test('a pass of Reconcile is no run to follow', () => {
   expect(kinds).toEqual(['run', undefined]);
 });
 
-test('a client alarm that fires is the next thing to check, although the test writes pass', () => {
+test('a firing client alarm is the next thing to check, even though the test writes succeed', () => {
   const { status } = seenIn({ ...lost, primary: 'well' });
   const { remark } = factsOfStatus({ ...status, firing: [{ region: east, name: 'writes-fail' }] });
   expect(remark).toEqual({ code: 'CheckClients', reason: 'writes-fail', region: east });
@@ -85,7 +85,7 @@ test('a client alarm that fires is the next thing to check, although the test wr
 test.each([
   [60, undefined],
   [400, 'CheckClients'],
-])('%i s after an outage, a client alarm that still fires leads to %s', (seconds, code) => {
+])('%i s after an outage, a client alarm that is still firing results in %s', (seconds, code) => {
   const { status } = seenIn({ ...lost, primary: 'well' });
   const servedSince = new Date(status.readAt - seconds * 1000).toISOString();
   const incident = answered({
@@ -98,11 +98,11 @@ test.each([
   );
 });
 
-test('an obstacle comes before the alarm that it raises', () => {
+test('a blocker is listed before the alarm that it raises', () => {
   expect(factsWith({ alarms: answered(['probe-ran']) }, true).remark).toMatchObject({ reason: 'StandbyDown' });
 });
 
-test('a failed check shows no cut link while the standby still publishes itself', () => {
+test('a failed check does not indicate a partition while the standby still publishes itself', () => {
   const probe = seenIn(lost).status.regions[1]?.probe;
   const codes = [east, west].map(
     (region) => factsWith({ probe, published: answered(recordOf(region, 1)) }).remark?.code,
@@ -114,7 +114,7 @@ test.each([
   ['modifying', 'AwaitChange'],
   ['available', 'Publish'],
 ])(
-  'break glass has published a Region that the API calls a secondary; while it says %s, the step is %s',
+  'if break glass has published a Region that the API reports as a secondary, and the status is %s, the step is %s',
   (state, code) => {
     const { status } = seenIn({ ...lost, primary: 'well' });
     const regions = status.regions.map((each) => ({

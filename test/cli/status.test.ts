@@ -27,7 +27,7 @@ import {
 } from '../support/region-reports.ts';
 import { groupView } from '../support/sessions.ts';
 
-test('a failover goes to the first Region that answers, also if another one still sees a lost Region as SECONDARY', () => {
+test('a failover goes to the first Region that responds, even if another still reports a lost Region as SECONDARY', () => {
   const third = 'eu-central-1';
   const group = answered({
     status: 'available',
@@ -45,7 +45,7 @@ test('a failover goes to the first Region that answers, also if another one stil
   expect(reachableTarget({ groups: groups.set(third, dark).set(east, group), datastore: three })).toBe(west);
 });
 
-/** It has no takeover name. That of the demo counts as unread in a status without a flag. */
+/** This datastore has no takeover name. The demo's takeover name counts as unread in a status that has no flag. */
 const withRecord = { ...datastore, dns: { zone: 'Z1', record: 'cache.example.com', ttl: 5 } };
 
 const statusOf = (changes: Partial<Status>): Status => ({
@@ -67,7 +67,7 @@ const deployedAs = (automation: 'auto' | 'approve' | 'off') =>
 test.each([
   [5_000, 'us-west-2 has just become the primary'],
   [180_000, 'First find out whether clients can write'],
-])('%i ms after a promotion that no check shows yet, gdf status says: %s', (ageMs, advice) => {
+])('%i ms after a promotion that no health check reflects yet, gdf status prints: %s', (ageMs, advice) => {
   const publishedAt = new Date(now - ageMs).toISOString();
   const promoted = {
     ...reportOf(west),
@@ -77,7 +77,7 @@ test.each([
   expect(shown({ regions: [promoted], availability: unknown })).toContain(advice);
 });
 
-test('gdf status says what is left to do, and does not promise what automation may not do', () => {
+test('gdf status shows the remaining steps, and does not promise actions that automation is not allowed to take', () => {
   expect(shown({ regions: [reportOf(east), separated] })).toMatch(
     /Stop all writes to the old primary.*wiki.example.com/,
   );
@@ -120,13 +120,13 @@ test.each<[string, Partial<Status>]>([
     { regions: [reportOf(east), { ...reportOf(west), published: answered(recordOf(west)) }] },
   ],
   ['each report themselves as PRIMARY', { regions: [reportOf(east), { ...reportOf(west), group: alsoPrimary }] }],
-])('although the primary takes writes, gdf status exits 1 and says: %s', (sentence, changes) => {
+])('although the primary accepts writes, gdf status exits with 1 and prints: %s', (sentence, changes) => {
   expect([canAllWrite(statusOf({})), canAllWrite(statusOf(changes))]).toEqual([true, false]);
   expect(shown(changes)).toContain(sentence);
   expect(shown(changes)).not.toContain('Nothing to do');
 });
 
-test('gdf status takes an old view for a lag, and not for a second primary, right after a switchover', () => {
+test('right after a switchover, gdf status treats an outdated view as lag, not as a second primary', () => {
   const stale = {
     ...reportOf(east),
     group: answered({ ...valueIfAnswered(reportOf(east).group), status: 'modifying' }),
@@ -137,14 +137,14 @@ test('gdf status takes an old view for a lag, and not for a second primary, righ
   expect(shown({ regions })).toMatch(/Nothing to do.\n.*us-east-1 does not report the switchover yet/);
 });
 
-test('gdf status shows a lag only while data arrives', () => {
+test('gdf status only shows a lag while data is arriving', () => {
   const lagging = (probe: Partial<ProbeMemory>) => [{ ...reportOf(west, probe), lag: answered(3) }];
   expect(shown({ regions: lagging({}) })).toMatch(/SECONDARY +3 s/);
   expect(shown({ regions: lagging({ badSince: now }) })).toMatch(/SECONDARY +data last seen 5 s ago/);
   expect(shown({ regions: lagging({}), availability: unknown })).toMatch(/SECONDARY +data last seen 5 s ago/);
 });
 
-test('gdf status takes the automation from the deployment, and never from a file that differs', () => {
+test('gdf status uses the deployed automation setting, never the one in a file that differs', () => {
   const deployed = (variables: Record<string, string>) => deployedBy(variables, { config, name: 'sessions' });
   const other = { DEPLOYMENT: 'other/code' };
   expect(deployed({ ...other, DATASTORES: '{"sessions":["off","fast"]}' })).toMatchObject({ automation: 'off' });
@@ -156,7 +156,7 @@ test('gdf status takes the automation from the deployment, and never from a file
   expect(shown({ regions })).toContain('differs from what is deployed in us-east-1. The file sets automation to auto');
 });
 
-test('gdf status does not ask for an answer that people were told to leave', () => {
+test('gdf status does not suggest responding to a request that operators were told to ignore', () => {
   const at = (seconds: number) => new Date(now + seconds * 1000).toISOString();
   const asking = {
     claim: { owner: 'run', since: at(-90), yielding: true },
@@ -171,13 +171,13 @@ test('gdf status does not ask for an answer that people were told to leave', () 
   expect(withIncident({ ...asking, outage })).toContain('Nothing to do');
 });
 
-test('gdf status shows no outage before the first check', () => {
+test('gdf status does not show an outage before the first check', () => {
   const outage = { since: new Date(now).toISOString(), told: [], revision: 1 };
   const regions = [{ ...reportOf(east), incident: answered({ datastore: 'sessions', outage }) }];
   expect(shown({ regions, availability: unknown })).not.toContain('outage');
 });
 
-test('gdf status does not say that a refused promotion moved the primary', () => {
+test('gdf status does not claim that a rejected promotion moved the primary', () => {
   const refusedAt = new Date(now).toISOString();
   const text = shown({ lastChange: { ...takingOver.intent, refusedAt } as Intent });
   expect(text).toContain(
@@ -213,7 +213,7 @@ test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
     /StandbyDown in us-west-2: Repair.*since 11:50:00 UTC: it is dead.*#standbydown/s,
   ],
   [
-    'a problem whose end is not paged yet',
+    'a problem whose resolution has not been paged yet',
     remembering(undefined, { standing: [{ reason: 'StandbyDown', lastSeenAt: at(60), pagedAt: at(400) }] }),
     /did not find StandbyDown/,
   ],
@@ -225,19 +225,19 @@ test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
   ['checks that an outage suspends', uncheckedIn({}), /skips its readiness checks during an outage/],
   ['checks that wait for a move to settle', uncheckedIn({ servedSince: at(240) }), /skips its readiness checks/],
   ['checks that did not resume', uncheckedIn({ servedSince: at(660) }), /has not run its checks for two hours/],
-  ['a problem that may still pass', remembering(), /StandbyDown in us-west-2 would currently block a failover/],
+  ['a problem that may be transient', remembering(), /StandbyDown in us-west-2 would currently block a failover/],
   [
     'an alarm',
     { alarms: answered(['replication-broken']) },
     /\n +The alarm replication-broken is firing in us-west-2\./,
   ],
   [
-    'an alarm that may end by itself',
+    'an alarm that may resolve automatically',
     { alarms: answered(['probe-ran']) },
     /If us-west-2 was just deployed or has just recovered, wait ten minutes\. Otherwise follow the runbook for probe-ran/,
   ],
   [
-    'an alarm that may end by itself, and one that will not',
+    'an alarm that may resolve automatically, and one that will not',
     { alarms: answered(['probe-ran', 'replication-broken']) },
     /\n +The alarm replication-broken[\s\S]*probe-ran in us-west-2/,
   ],
@@ -246,11 +246,11 @@ test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
     { incident: answered({ datastore: 'sessions', outage }) },
     /us-west-2 has not yet detected the end of the outage/,
   ],
-  ['a silent standby', { memory: dark }, /us-west-2 could not be read.*--timeout/],
+  ['an unresponsive standby', { memory: dark }, /us-west-2 could not be read.*--timeout/],
   ['a pause', { switch: { value: 'off', version: 1 }, automation: { automation: 'off' } }, /gdf resume sessions/],
   ['a cooldown', promoted, /gdf acknowledge sessions.*cooldown +until/s],
   ['an acknowledged failover', { ...promoted, acknowledged: answered({ value: given, version: 1 }) }, /Nothing to do/],
-])('while clients are served, gdf status exits with 0 and tells the truth beside %s', (_, standby, says) => {
+])('while clients can write, gdf status exits with 0 and accurately reports %s', (_, standby, says) => {
   const regions = [
     { ...reportOf(east), ...(standby.published && promoted) },
     { ...reportOf(west), ...standby },
@@ -258,7 +258,7 @@ test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
   expect([canAllWrite(statusOf({ regions })), shown({ regions })]).toEqual([true, expect.stringMatching(says)]);
 });
 
-test('gdf ready does not say that all checks passed while none runs', () => {
+test('gdf ready does not claim that all checks passed while none are running', () => {
   const readiness = { datastore: 'sessions', region: west, checkedAt: new Date().toISOString(), findings: [] };
   const lines = readinessLines({ config }, { ...readiness, unwatched: 'probe-ran' }).map((line) =>
     rendered(line, false),
@@ -269,7 +269,7 @@ test('gdf ready does not say that all checks passed while none runs', () => {
   expect([isReady(readiness, now), isReady({ ...readiness, unwatched: 'probe-ran' }, now)]).toEqual([true, false]);
 });
 
-test('a good verdict of gdf ready has the time of the oldest check', () => {
+test('a positive gdf ready verdict shows the time of the oldest check', () => {
   const times = [5, 50, 20].map((minutes) => new Date(Date.now() - minutes * 60_000).toISOString());
   const all = times.map((checkedAt) => ({ datastore: 'sessions', region: west, checkedAt, findings: [] }));
   expect(readinessVerdict(all)).toEqual([
@@ -280,14 +280,14 @@ test('a good verdict of gdf ready has the time of the oldest check', () => {
   ]);
 });
 
-test('gdf ready says when its findings were seen', () => {
+test('gdf ready shows when its findings were observed', () => {
   const checkedAt = '2026-11-20T12:00:00.000Z';
   const finding = { reason: 'NotPersistent', detail: 'it loses its data', isBlocking: true } as const;
   const [first] = readinessLines({ config }, { datastore: 'sessions', region: west, checkedAt, findings: [finding] });
   expect(first).toMatchObject({ text: expect.stringContaining('not checked since 2026-11-20 12:00:00 UTC') });
 });
 
-test('gdf ready names the setting for a cache that is too large, and a policy that denies a check', () => {
+test('gdf ready reports the setting for a cache that is too large, and a policy that denies a check', () => {
   const denial =
     'is not authorized to perform: cloudwatch:DescribeAlarms with an explicit deny in a permissions boundary';
   const findings = [
@@ -311,15 +311,18 @@ test.each([
     false,
     'ha.example.com cannot reach the primary: the takeover flag points them to us-west-2',
   ],
-  ['leads to the primary', east, answered(true), true, 'raised: ha.example.com points to us-east-1'],
-  ['is in a dark standby', west, dark, true, 'not read in us-west-2'],
-  ['may not be read', west, denied, false, 'ha.example.com may be unable to reach the primary'],
-])('gdf status tells whether all clients can write if the flag %s', (_, refuge, isRaised, canWrite, says) => {
-  const flag = { name: 'ha.example.com', refuge, isRaised };
-  expect([canAllWrite(statusOf({ flag })), shown({ flag })]).toEqual([canWrite, expect.stringContaining(says)]);
-});
+  ['points to the primary', east, answered(true), true, 'raised: ha.example.com points to us-east-1'],
+  ['is in an unreachable standby', west, dark, true, 'not read in us-west-2'],
+  ['cannot be read for lack of permission', west, denied, false, 'ha.example.com may be unable to reach the primary'],
+])(
+  'gdf status reports whether all clients can write if the takeover flag %s',
+  (_, refuge, isRaised, canWrite, says) => {
+    const flag = { name: 'ha.example.com', refuge, isRaised };
+    expect([canAllWrite(statusOf({ flag })), shown({ flag })]).toEqual([canWrite, expect.stringContaining(says)]);
+  },
+);
 
-test('while Route 53 cannot be read, gdf status says whether the flag stands in for the record', () => {
+test('while Route 53 cannot be read, gdf status reports whether the takeover flag overrides the DNS record', () => {
   const withFlag = (isRaised: boolean): string =>
     shown({
       datastore: withRecord,
@@ -334,7 +337,7 @@ test('while Route 53 cannot be read, gdf status says whether the flag stands in 
   );
 });
 
-test('a copy of the parameter that names the right Region and another host strands its clients', () => {
+test('a copy of the parameter with the right Region but the wrong host strands its clients', () => {
   const published = answered({ ...valueIfAnswered(reportOf(west).published), primary: 'typo.example.com' });
   const regions = [reportOf(east), { ...reportOf(west), published } as RegionReading];
   expect(canAllWrite(statusOf({ regions }))).toBe(false);
@@ -343,7 +346,7 @@ test('a copy of the parameter that names the right Region and another host stran
   );
 });
 
-test('gdf status advises no failover away from a primary that is only not published yet', () => {
+test('gdf status does not suggest failing over from a primary that just has not been published yet', () => {
   const members = [east, west].map((region) => ({
     region,
     replicationGroupId: region,
@@ -359,7 +362,7 @@ test('gdf status advises no failover away from a primary that is only not publis
   );
 });
 
-test('gdf status does not lead clients back to an old primary while the new one does not answer', () => {
+test('gdf status does not point clients back to an old primary while the new one is not responding', () => {
   const regions = [
     { ...reportOf(east), published: answered(recordOf(west)) },
     { ...reportOf(west), group: dark, published: dark },
@@ -367,7 +370,7 @@ test('gdf status does not lead clients back to an old primary while the new one 
   expect(shown({ regions, availability: unknown })).not.toContain('point clients to us-east-1');
 });
 
-test('gdf ready says so if it could not read the alarms', () => {
+test('gdf ready reports that it could not read the alarms', () => {
   const readiness = { datastore: 'sessions', region: west, checkedAt: new Date().toISOString(), findings: [] };
   const lines = readinessLines({ config }, { ...readiness, unreadAlarms: 'access is denied' });
   expect(lines.map((line) => rendered(line, false)).join('\n')).toMatch(
@@ -375,7 +378,7 @@ test('gdf ready says so if it could not read the alarms', () => {
   );
 });
 
-test('behind a cut link, gdf status gives no all-clear, and gdf ready fails for the standby', () => {
+test('during a network partition, gdf status does not give the all-clear, and gdf ready fails for the standby', () => {
   const regions = [reportOf(east), reportOf(west, { badSince: now - 60_000 })];
   const alarmed = regions.map((each) => ({ ...each, alarms: answered(['primary-down'] as const) }));
   for (const each of [regions, alarmed])
@@ -396,33 +399,37 @@ const paging = (gravity: number, probe: Partial<ProbeMemory> = {}): RegionReadin
 
 test.each<[what: string, RegionReading[], verdict: object]>([
   [
-    'the last write was refused',
+    'the last write was rejected',
     [reportOf(east), reportOf(west, { ...refused, lookedAt: now })],
     { state: 'unserved' },
   ],
   [
-    'a later write has passed',
+    'a later write succeeded',
     [reportOf(east), reportOf(west, { ...refused, lookedAt: now - 9000 })],
     { state: 'served' },
   ],
   [
-    'an old primary refused it',
+    'an old primary rejected it',
     [reportOf(east), reportOf(west, { failedWrite: { to: west }, lookedAt: now })],
     { state: 'served' },
   ],
-  ['only a page of an older release shows the outage', [reportOf(east, unwritten), paging(4)], { state: 'unserved' }],
-  ['a page doubts what only arriving data shows', [reportOf(east, unwritten), paging(1)], { state: 'unknown' }],
+  ['only a page from an older release shows the outage', [reportOf(east, unwritten), paging(4)], { state: 'unserved' }],
+  [
+    'a page reports uncertainty and the only evidence is arriving data',
+    [reportOf(east, unwritten), paging(1)],
+    { state: 'unknown' },
+  ],
   ['one Region pages that it is cut off', [reportOf(east), paging(3)], { state: 'served', cutOff: west }],
   [
     'that Region has written since',
     [reportOf(east, unwritten), paging(4, { primaryReachedAt: now - 5000 })],
     { state: 'served' },
   ],
-])('the verdict of gdf status if %s', (_, regions, verdict) => {
+])('gdf status gives the right verdict if %s', (_, regions, verdict) => {
   expect(storedVerdict({ datastore, regions, readAt: now })).toMatchObject(verdict);
 });
 
-test('while Route 53 cannot be read, gdf status repeats what the primary knows of the record', () => {
+test('while Route 53 cannot be read, gdf status shows the DNS state that the primary Region recorded', () => {
   const standing = [{ reason: 'RecordNotChanged', detail: 'd', firstSeenAt: at(60), lastSeenAt: at(0) }];
   const regions = [{ ...reportOf(east), ...remembering(undefined, { standing }) }];
   expect(shown({ datastore: withRecord, record: dark, regions })).toContain(
@@ -438,7 +445,7 @@ test('a check that fails soon after an outage does not hide the end of that outa
   expect(shown({ regions, availability: unknown })).toMatch(/outage +from .* to .*failed again/);
 });
 
-test('right after a failover, the old role is marked, and neither its lag nor its alarm is shown', () => {
+test('right after a failover, the old role is marked as outdated, and its lag and alarm are hidden', () => {
   const at = new Date(now).toISOString();
   const intent = { ...(takingOver.intent as Intent), aheadAt: at, verifiedAt: at, publishedAt: at };
   const promoted = {
@@ -455,8 +462,8 @@ test('right after a failover, the old role is marked, and neither its lag nor it
 test.each([
   ['in this outage', 60, undefined, true],
   ['before this outage', 900, undefined, false],
-  ['in an outage that is over', 60, 10, false],
-])('gdf status shows a request that was declined %s only while it matters', (_, declined, served, isShown) => {
+  ['in a resolved outage', 60, 10, false],
+])('gdf status shows a request that was declined %s only while it is relevant', (_, declined, served, isShown) => {
   const before = (seconds: number) => new Date(now - seconds * 1000).toISOString();
   const outage = { since: before(300), servedSince: served && before(served), told: [{ topic: 't', at: before(99) }] };
   const incident = answered({ outage, approval: { declinedAt: before(declined) } });

@@ -1,8 +1,8 @@
 import { Socket } from 'node:net';
 
 /**
- * Loaded before gdf, in the place of DNS: a connection to any other host goes to the port `FAKE_AWS_PORT` of this
- * machine. So gdf uses AWS's real host names, and nothing leaves the machine, whatever it does with the proxy.
+ * Preloaded into gdf to replace DNS: connections to any other host go to the local port `FAKE_AWS_PORT`. gdf therefore
+ * uses the real AWS host names, but no traffic leaves the machine, regardless of its proxy settings.
  */
 const { connect } = Socket.prototype;
 

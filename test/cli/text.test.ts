@@ -6,7 +6,7 @@ import { columns, jsonText, rendered } from '../../cli/text.ts';
 import config from '../../failover.config.ts';
 import { advice, aws } from '../../functions/contract/advice.ts';
 
-test('control characters in foreign text are printed as escapes, so they cannot control the terminal', () => {
+test('control characters in untrusted text are escaped, so they cannot control the terminal', () => {
   expect(rendered(['why: ', 'ok\x1b[2J\r\n\u202egnihton'], false)).toBe('why: ok\\x1b[2J\\x0d\\x0a\\u202egnihton');
   expect(rendered({ text: 'a\x1b[0mb', style: 'bad' }, true)).toBe('\x1b[31ma\\x1b[0mb\x1b[39m');
 });
@@ -30,12 +30,12 @@ test('columns stay aligned, however long the last cell is', () => {
   ]);
 });
 
-test('suggested commands repeat the options of gdf, quoted where a shell needs it', () => {
+test("suggested commands repeat gdf's options, quoted for the shell where necessary", () => {
   const flags = flagsOf({ config: 'my folder/failover.config.ts', profile: 'production' });
   expect(flags).toBe(" --config 'my folder/failover.config.ts' --profile production");
 });
 
-test('the AWS commands of a page act where gdf acts, for example on the sandbox', () => {
+test("a page's AWS commands use the same endpoint as gdf, such as the sandbox", () => {
   const command = aws('elasticache delete-replication-group --region us-west-2');
   const lines = pageLines(
     {
@@ -53,7 +53,7 @@ test('the AWS commands of a page act where gdf acts, for example on the sandbox'
   expect(lines.filter((line) => /aws --endpoint-url \S+ elasticache delete/.test(String(line)))).toHaveLength(2);
 });
 
-test('nobody is asked to confirm a restore where clients only get the existing cluster', () => {
+test('the confirmation does not announce a restore if clients are only pointed to an existing cluster', () => {
   expect(changeOf('catalog', 'us-east-1', { existing: true })).toContain('Nothing will be restored');
   expect(changeOf('catalog', 'us-west-2', {})).toContain('catalog will be restored in us-west-2');
 });

@@ -9,12 +9,12 @@ const earlier = new Date(now - 600_000).toISOString();
 test.each<[boolean, string, intent: object, report?: object]>([
   [true, 'was just called', {}],
   [true, 'is old, and the roles cannot be read', { calledAt: earlier }, { group: dark }],
-  [true, 'was refused, and a separation followed', { refusedAt: earlier, separateCalledAt: earlier }],
+  [true, 'was rejected and followed by a separation', { refusedAt: earlier, separateCalledAt: earlier }],
   [false, 'is old, and has moved nothing', { calledAt: earlier }],
   [false, 'was refused', { refusedAt: earlier }],
   [false, 'is in a parameter', {}, { published: answered(recordOf(west)) }],
   [false, 'cannot be read', {}, { incident: dark }],
-])('gdf pause warns: %s, of a promotion that %s', (...[warns, , intent, report]) => {
+])('whether gdf pause warns is %s for a promotion that %s', (...[warns, , intent, report]) => {
   const incident = answered({ ...takingOver, intent: takingOver.intent && { ...takingOver.intent, ...intent } });
   expect(unpublishedCall([reportOf(east), { ...reportOf(west), incident, ...report }], now) !== undefined).toBe(warns);
 });
@@ -23,7 +23,7 @@ test.each([
   [west, answered(undefined), /Scheduled game days move these datastores into us-west-2: sessions/],
   [east, answered(undefined), /^$/],
   [east, dark, /Could not determine whether a game day will move the primary to us-east-1/],
-])('gdf evacuate %s, beside a schedule and the game day %j, says %s', (from, running, words) => {
+])('gdf evacuate %s, with a schedule and the game day %j, prints %s', (from, running, words) => {
   const session = { place: (region) => ({ region }) } as Session;
   const days = [{ name: 'sessions', away: west, isScheduled: true, running }];
   expect(gameDayLines(session, { from, names: [] }, days).join('')).toMatch(words);

@@ -17,7 +17,7 @@ const validate = (text: string, ...more: readonly string[]): ReturnType<typeof r
 
 const valid = JSON.stringify(demo);
 
-test('gdf validate prints one line for each mistake, with its file and place', async () => {
+test('gdf validate prints one line for each error, with its file and location', async () => {
   const { status, out, err } = await validate(valid.replace('111122223333', '1').replace('"lossLimit"', '"losLimit"'));
   expect({ status, err }).toEqual({ status: 1, err: '' });
   expect(out.trimEnd().split('\n')).toEqual([
@@ -29,7 +29,7 @@ test('gdf validate prints one line for each mistake, with its file and place', a
 test.each([
   ['a repeated key', valid.replace('{', '{"witness":"eu-west-2",'), /witness/],
   ['a syntax error', '{\n"account" "1"}', /colon expected \(failover.config.json:2\)/],
-])('%s is a mistake, also in JSON', async (_, text, problem) => {
+])('%s is an error, including in JSON', async (_, text, problem) => {
   const { status, out } = await validate(text, '--json');
   expect(status).toBe(1);
   expect(JSON.parse(out)).toMatchObject({
@@ -40,7 +40,7 @@ test.each([
   });
 });
 
-test('a network without ids is valid, with a warning, and the stacks are not checked', async () => {
+test('a network without ids is valid with a warning, and the stacks are not checked', async () => {
   const { status, out } = await validate(valid.replace(/"vpc".*?(?="reachesOthers")/, ''));
   expect(status).toBe(0);
   expect(out).toMatch(
@@ -48,7 +48,7 @@ test('a network without ids is valid, with a warning, and the stacks are not che
   );
 });
 
-test('the configuration of another deployment is refused', async () => {
+test("another deployment's configuration is rejected", async () => {
   expect(await validate(valid, '--deployment', 'trial')).toMatchObject({ status: 2, out: '' });
 });
 
@@ -59,7 +59,7 @@ test.each([
   ['a chat', { chat: true }, 0],
 ])('a configuration that pages %s is valid, and only the first gets a warning', async (_, paging, warnings) => {
   const config = JSON.stringify({ ...demo, pageTo: [], pager: false, chat: false, ...paging });
-  // Without the ids of a network, no time is spent on the stacks.
+  // Without network ids, the stacks are not synthesised, which saves time.
   const { status, out } = await validate(config.replace(/"vpc".*?(?="reachesOthers")/, ''), '--json');
   expect(status).toBe(0);
   expect(JSON.parse(out).warnings.filter((line: string) => line.includes('nobody would be paged'))).toHaveLength(
@@ -70,14 +70,17 @@ test.each([
 test.each([
   [false, 1],
   [true, 0],
-])('with services in one Region and reachesOthers %s, a move to the other gets %i warnings', async (path, count) => {
-  const { sessions } = demo.datastores;
-  const network = Object.fromEntries(
-    Object.keys({ ...sessions?.network }).map((region) => [region, { reachesOthers: path }]),
-  );
-  const ecsServices = { 'us-east-1': [{ cluster: 'production', service: 'web' }] };
-  const config = { ...demo, datastores: { sessions: { ...sessions, network, ecsServices } } };
-  const { status, out } = await validate(JSON.stringify(config), '--json');
-  const warning = /^sessions: Moving to us-west-2 may not help any listed ECS service/;
-  expect([status, JSON.parse(out).warnings.filter((line: string) => warning.test(line)).length]).toEqual([0, count]);
-});
+])(
+  'with services in one Region and reachesOthers %s, a move to the other Region gets %i warnings',
+  async (path, count) => {
+    const { sessions } = demo.datastores;
+    const network = Object.fromEntries(
+      Object.keys({ ...sessions?.network }).map((region) => [region, { reachesOthers: path }]),
+    );
+    const ecsServices = { 'us-east-1': [{ cluster: 'production', service: 'web' }] };
+    const config = { ...demo, datastores: { sessions: { ...sessions, network, ecsServices } } };
+    const { status, out } = await validate(JSON.stringify(config), '--json');
+    const warning = /^sessions: Moving to us-west-2 may not help any listed ECS service/;
+    expect([status, JSON.parse(out).warnings.filter((line: string) => warning.test(line)).length]).toEqual([0, count]);
+  },
+);

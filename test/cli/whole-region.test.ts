@@ -16,7 +16,7 @@ const order: Order = { from: east, names: [] };
 const ended = (outcome: string, degraded: string[] = []) =>
   ({ kind: 'ended', outcome: { outcome, degraded } }) as Ending;
 
-/** Plays eight switchovers that each take one round. Returns those that ran at the same time, round by round. */
+/** Simulates eight switchovers that take one round each. Returns the ones that ran concurrently in each round. */
 const roundsOf = async (endings: Readonly<Record<string, Ending>>, atWork = '') => {
   const rounds: string[] = [];
   const running = new Map<string, (ending: Ending) => void>();
@@ -37,11 +37,11 @@ test.each<[what: string, endings: Record<string, Ending>, atWork: string, rounds
   ['all are lossless', {}, '', 'a bcdef gh'],
   ['the first is lossy', { a: ended('lossy') }, '', 'a'],
   ['the first is degraded', { a: ended('lossless', ['the DNS record was not changed']) }, '', 'a'],
-  ['the second holds', { b: ended('held') }, '', 'a bcdef'],
-  ['gdf lost sight of the first', { a: { kind: 'unknown', failure: 'expired' } }, '', 'a'],
-  ['two are at work already', {}, 'xy', 'xy a bcdef gh'],
-  ['one that is at work already ends lossy', { y: ended('lossy') }, 'xy', 'xy'],
-])('the rounds of a planned evacuation if %s', async (_, endings, atWork, rounds) => {
+  ['the second is held', { b: ended('held') }, '', 'a bcdef'],
+  ['gdf lost track of the first', { a: { kind: 'unknown', failure: 'expired' } }, '', 'a'],
+  ['two are already running', {}, 'xy', 'xy a bcdef gh'],
+  ['one that is already running ends as lossy', { y: ended('lossy') }, 'xy', 'xy'],
+])('a planned evacuation runs in the right rounds if %s', async (_, endings, atWork, rounds) => {
   expect(await roundsOf(endings, atWork)).toBe(rounds);
 });
 
@@ -54,7 +54,7 @@ const standing = (name: string, primaries: readonly string[], runs: readonly Par
   } as unknown as DatastoreState;
 };
 
-test('an evacuation takes what may be in the Region or is on its way out, or the named datastores in their order', () => {
+test('an evacuation selects the datastores that may be in the Region or are leaving it, or the named ones in the given order', () => {
   const standings = [
     standing('here', [east]),
     standing('gone', [west]),
@@ -74,7 +74,7 @@ test.each<[state: OpenRun['state'], region: string, override: string[] | undefin
   ['waits', west, ['NotPersistent'], false],
   ['waits', third, undefined, false],
 ])(
-  'a run that %s in %s, and a failover to us-west-2 that overrides %j: skipped is %s',
+  'with a run that %s in %s, a failover to us-west-2 that overrides %j is skipped: %s',
   (state, region, override, is) => {
     expect(runInTheWay([{ state, region, execution: 'one' }], { to: west, override }) !== undefined).toBe(is);
   },
@@ -88,18 +88,18 @@ test.each<[Partial<Order>, string]>([
   [{ failover: true, allowStaleDns: true }, '--allow-stale-dns applies only to switchovers'],
   [{ failover: true, override: ['NotPersistant'] }, 'did you mean NotPersistent?'],
   [{ failover: true, override: ['DataUnknown'] }, '--by is required'],
-])('the order %j is refused before anything starts: %s', (wrong, message) => {
+])('the request %j is rejected before anything starts: %s', (wrong, message) => {
   expect(() => checkOrder(config, { ...order, ...wrong })).toThrow(message);
 });
 
 test.each([order, { ...order, failover: true as const }])(
-  'every run expects the primary in the Region to leave',
+  'every run expects the primary to be in the Region being evacuated',
   (each) => {
     expect(FailoverRequest.parse(requestOf(each, 'sessions'))).toMatchObject({ expectedPrimary: east, override: [] });
   },
 );
 
-test('a suggested override names for each datastore only the guards that held it', () => {
+test('a suggested override lists only the guards that blocked each datastore', () => {
   const held = (name: string, against: Guard[]) => ({ name, step: 'hold', against }) as unknown as Plan;
   const plans = [held('a', ['NotPersistent']), held('b', ['DataUnknown']), held('c', ['NotPersistent'])];
   const commands = remedyLines(plans, { ...order, failover: true }, ' --sandbox').filter((line) =>
@@ -111,7 +111,7 @@ test('a suggested override names for each datastore only the guards that held it
   ]);
 });
 
-test('the command that moves without DNS leaves out what something else holds', () => {
+test('the command for moving without DNS omits datastores that are blocked for another reason', () => {
   const plans = [
     { name: 'a', step: 'hold', objections: [], staleDns: 'Route 53 is down' },
     { name: 'b', step: 'hold', objections: [] },
@@ -121,7 +121,7 @@ test('the command that moves without DNS leaves out what something else holds', 
   expect(remedyLines(plans.slice(1), order, '').join()).not.toContain('--allow-stale-dns');
 });
 
-test('approve --all leaves open a separation, a choice between Regions, a run of the same person, and a live primary', () => {
+test("approve --all skips a separation, a choice between Regions, the approver's own run, and a live primary", () => {
   const question = (datastore: string, action: string, requestedBy = 'alarm') => {
     const run = { requestedBy, trigger: requestedBy === 'alarm' ? 'automatic' : 'manual' };
     return { request: { asked: { datastore, action } }, state: { run }, clients: { state: 'unknown' } } as Question;

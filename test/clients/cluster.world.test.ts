@@ -6,7 +6,7 @@ import { Driver, host, type Member, startMember } from './cluster/stage.ts';
 
 const hasRedisPy = spawnSync('python3', ['-c', 'import redis; assert redis.VERSION >= (7, 4)']).status === 0;
 
-/** The programs of docs/clients/cluster against two real clusters that demand TLS, a user and a password. */
+/** The programs in docs/clients/cluster, against two real clusters that require TLS, a user and a password. */
 const programs = {
   ioredis: [process.execPath, '--import', '../names.mjs', 'driver.mjs'],
   ...(hasRedisPy && { 'redis-py': ['python3', '-B', 'driver.py'] }),
@@ -18,13 +18,13 @@ const failure = (text: RegExp) => ({ error: expect.stringMatching(text) });
 const statistic = async ({ primary }: Member, name: string): Promise<number> =>
   Number((await primary.info('all')).match(`${name}(\\d+)`)?.[1] ?? 0);
 
-/** The second read shows that the program has dealt with the answer to the first. */
+/** The second read proves that the program has processed the response to the first. */
 const untilRead = async (member: Member): Promise<void> => {
   await member.primary.config('RESETSTAT');
   await eventually(async () => (await statistic(member, 'cmdstat_getrange:calls=')) >= 2);
 };
 
-/** Each rule begins with the epoch `9 us-east-1` in both members, and a new process. */
+/** Each rule starts with a new process and the epoch `9 us-east-1` in both members. */
 const setScene = async (servers: Servers, [east, west]: readonly [Member, Member], driver: Driver) => {
   for (const [name, member] of Object.entries({ east, west })) {
     member.set({ isSilent: false, isSecondary: false });
@@ -33,7 +33,7 @@ const setScene = async (servers: Servers, [east, west]: readonly [Member, Member
     await member.primary.pipeline().flushall().set(key, '9 us-east-1').set('shop:member', name).exec();
   }
   const members = { 'us-east-1': east.endpoint, 'us-west-2': west.endpoint };
-  // The timeout is longer than a test may take, so a program that waits for a silent member fails the test.
+  // The timeout is longer than the test timeout, so a program that waits for an unresponsive member fails the test.
   const usual = { members, ...fullLogin, caFile: servers.certificate.caFile, timeoutMs: 600_000 };
   const connect = async (more = {}) =>
     expect((await driver.ask('connect', { ...usual, ...more })).error).toBeUndefined();
@@ -48,8 +48,8 @@ const setScene = async (servers: Servers, [east, west]: readonly [Member, Member
 };
 
 const rules: Record<string, (scene: Awaited<ReturnType<typeof setScene>>) => Promise<void>> = {
-  'asks all members before the first command': async ({ east, west, connect, where }) => {
-    // The counters are equal, so the Region decides.
+  'queries all members before the first command': async ({ east, west, connect, where }) => {
+    // The counters are equal, so the Region breaks the tie.
     await west.primary.set(key, '9 us-west-2');
     west.set({ isSilent: true });
     const first = connect().then(where);
@@ -58,7 +58,7 @@ const rules: Record<string, (scene: Awaited<ReturnType<typeof setScene>>) => Pro
     expect(await first).toEqual({ value: 'west' });
   },
 
-  'keeps its client unless a higher epoch names another Region': async ({ east, west, driver, connect, where }) => {
+  'keeps its client unless a higher epoch points to another Region': async ({ east, west, driver, connect, where }) => {
     await connect();
     await driver.ask('keep');
     await east.primary.set(key, '10 us-east-1');
@@ -72,7 +72,13 @@ const rules: Record<string, (scene: Awaited<ReturnType<typeof setScene>>) => Pro
     await eventually(async () => expect(await where()).toEqual(failure(/eu-west-1, which is not among the members/)));
   },
 
-  'takes no reply from an old primary that returns untold': async ({ east, driver, connect, where, moveWest }) => {
+  'ignores replies from an old primary that recovers without being demoted': async ({
+    east,
+    driver,
+    connect,
+    where,
+    moveWest,
+  }) => {
     await connect();
     await driver.ask('keep');
     const blocked = driver.ask('pop', 'jobs');
@@ -93,7 +99,7 @@ const rules: Record<string, (scene: Awaited<ReturnType<typeof setScene>>) => Pro
     await connect();
     await east.entry.acl('SETUSER', fullLogin.username, '-cluster');
     const command = driver.ask('incr', 'count');
-    // redis-py fails at once. ioredis queues the command.
+    // redis-py fails immediately. ioredis queues the command.
     await (driver.child.spawnfile === 'python3' ? command : untilLogged(/client of us-east-1: .*NOPERM/));
     const pipeline = driver.ask('pipeline', 'count');
     await (driver.child.spawnfile === 'python3' ? pipeline : driver.ask('keep'));
@@ -101,7 +107,7 @@ const rules: Record<string, (scene: Awaited<ReturnType<typeof setScene>>) => Pro
     for (const result of [command, pipeline]) expect(await result).toEqual(failure(/moved|cannot be connected/));
   },
 
-  'starts while a member is lost, and asks it again': async ({ west, connect, where, untilLogged, moveWest }) => {
+  'starts while a member is down, and retries it': async ({ west, connect, where, untilLogged, moveWest }) => {
     west.set({ isSilent: true });
     await connect({ timeoutMs: 1000 });
     await untilLogged(/us-west-2: .*time/i);
@@ -119,7 +125,7 @@ const rules: Record<string, (scene: Awaited<ReturnType<typeof setScene>>) => Pro
     expect(await where()).toEqual({ value: 'east' });
   },
 
-  'says why it knows no primary': async ({ east, west, connect, where, untilLogged }) => {
+  'reports why it has no primary': async ({ east, west, connect, where, untilLogged }) => {
     for (const { primary } of [east, west]) await primary.del(key);
     await east.primary.rpush(key, '9 us-east-1');
     for (const [options, cause] of [
@@ -163,7 +169,7 @@ afterAll(async () => {
   await Promise.all(stages.flatMap(({ members }) => members.map(({ stop }) => stop())));
 });
 
-// The programs play each rule side by side, because they mostly wait for their next read.
+// The programs run each rule concurrently, because they mostly wait for their next read.
 test.each(Object.entries(rules))(`${Object.keys(programs).join(', ')}: %s`, async (_, rule) => {
   const failures = stages.map(async ({ name, command, members }) => {
     const driver = new Driver(command);

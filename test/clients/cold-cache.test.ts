@@ -8,7 +8,7 @@ import { Redis } from 'ioredis';
 import { createClient } from 'redis';
 import { findRedisServer } from '../../sandbox/redis/server.ts';
 
-/** The program is imported as people copy it: without types. */
+/** The program is imported without types, the way users copy it. */
 const program = new URL('../../docs/clients/cold-cache.mjs', import.meta.url).href;
 const { readThrough } = await import(program);
 
@@ -52,7 +52,7 @@ test.each<[string, () => Promise<Send>]>([
       return (...command) => nodeRedis.sendCommand(command);
     },
   ],
-])('with %s, a cold cache loads each key once, and only a few keys at the same time', async (client, connect) => {
+])('with %s, a cold cache loads each key once, and only a few keys at a time', async (client, connect) => {
   const send = await connect();
   const loads: string[] = [];
   let [running, most] = [0, 0];

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, beforeEach, expect, jest, test } from '@jest/globals';
 import { endpoint } from '../../client/endpoint.ts';
 
-/** What Parameter Store of each Region holds. Undefined means that it never answers. */
+/** The value in each Region's Parameter Store. Undefined means that the Region never responds. */
 const published = new Map<string, object | undefined>();
 let reads = 0;
 const server = createServer((request, response) => {
@@ -47,12 +47,12 @@ const follow = (more: { hosts?: string[] } = {}) =>
     credentials: async () => ({ accessKeyId: 'a', secretAccessKey: 'b' }),
   });
 
-test('endpoint() reads the newest record once, and again after an error that may mean a failover', async () => {
+test('endpoint() reads the latest endpoint once, and again after an error that may indicate a failover', async () => {
   for (const region of regions) published.set(region, recordOf('us-east-1', 1));
   const sessions = follow();
   expect(await sessions.current()).toEqual(recordOf('us-east-1', 1));
 
-  // The primary moves. The parameter of the old Region still names the old primary.
+  // The primary moves. The old Region's parameter still points to the old primary.
   published.set('us-west-2', recordOf('us-west-2', 2));
   await sessions.failed(new Error('WRONGTYPE Operation against a key holding the wrong kind of value'));
   expect([await sessions.current(), reads]).toEqual([recordOf('us-east-1', 1), 2]);
@@ -62,7 +62,7 @@ test('endpoint() reads the newest record once, and again after an error that may
   expect([await sessions.current(), reads]).toEqual([recordOf('us-west-2', 2), 4]);
 });
 
-test('endpoint() leaves a host that somebody mistyped once the record is repaired', async () => {
+test('endpoint() stops using a mistyped host once the parameter is repaired', async () => {
   const typo = { ...recordOf('us-east-1', 1), primary: 'typo.example.com' };
   published.set('us-east-1', typo).set('us-west-2', typo);
   const sessions = follow();
@@ -72,11 +72,11 @@ test('endpoint() leaves a host that somebody mistyped once the record is repaire
   expect(await sessions.current()).toEqual(recordOf('us-east-1', 1));
 });
 
-test('in Lambda, which freezes what is not awaited, endpoint() finishes its regular check before it answers', async () => {
+test('in Lambda, which freezes work that is not awaited, endpoint() finishes its periodic check before it returns', async () => {
   for (const region of regions) published.set(region, recordOf('us-east-1', 1));
   const sessions = follow();
   await sessions.current();
-  // After a separation, no command fails.
+  // After a separation, commands do not fail.
   published.set('us-west-2', recordOf('us-west-2', 2));
   const clock = jest.spyOn(performance, 'now').mockReturnValue(performance.now() + 120_000);
   process.env.AWS_LAMBDA_FUNCTION_NAME = 'shop';
@@ -88,7 +88,7 @@ test('in Lambda, which freezes what is not awaited, endpoint() finishes its regu
   }
 });
 
-test('endpoint() does not wait for a Region that does not answer', async () => {
+test('endpoint() does not wait for an unresponsive Region', async () => {
   published.set('us-east-1', undefined).set('us-west-2', recordOf('us-west-2', 2));
   expect(await follow().current()).toEqual(recordOf('us-west-2', 2));
 });
@@ -100,19 +100,19 @@ test.each([
   { reader: 'sessions.other.example' },
   { configuration: 'sessions.other.example' },
   { port: '1@other.example' },
-])('with `hosts`, endpoint() ignores the newest record if it has %j', async (change) => {
+])('with `hosts`, endpoint() ignores the latest endpoint if it has %j', async (change) => {
   published.set('us-east-1', recordOf('us-east-1', 1)).set('us-west-2', { ...recordOf('us-west-2', 9), ...change });
   expect(await follow({ hosts: ['.example.com'] }).current()).toEqual(recordOf('us-east-1', 1));
 });
 
-test('if no record has one of `hosts`, the error names the published host', async () => {
+test('if no published endpoint is in `hosts`, the error includes the published host', async () => {
   published.set('us-east-1', recordOf('us-east-1', 1));
   await expect(follow({ hosts: ['example.com'] }).current()).rejects.toThrow(
     'us-east-1: the published host "sessions.us-east-1.example.com" is not listed in `hosts`',
   );
 });
 
-test('if nothing is published, the error says so for each Region', async () => {
+test('if nothing is published, the error reports that for each Region', async () => {
   await expect(follow().current()).rejects.toThrow(
     '/failover/sessions/endpoint: no Region returned an endpoint (us-east-1: no endpoint is published; us-west-2: no endpoint is published)',
   );

@@ -4,12 +4,12 @@ import { createServer, type Server } from 'node:tls';
 import type { Certificate } from '../../sandbox/redis/certificates.ts';
 import { carry } from '../../sandbox/relay.ts';
 
-/** The endpoint of a cluster, at localhost. It ends TLS, and leads each new connection to `target`. */
+/** A cluster endpoint on localhost. It terminates TLS and forwards each new connection to `target`. */
 export class Front {
   target: NetConnectOpts;
-  /** How often a client has sent the name of the key `failover:primary`. */
+  /** The number of times that a client has sent the key name `failover:primary`. */
   keyReads = 0;
-  /** While this is set, a connection that carries an `INCR` ends before the reply gets through. */
+  /** While this is set, a connection that carries an `INCR` is closed before the reply gets through. */
   losesReplies = false;
   readonly #server: Server;
   readonly #clients = new Set<Socket>();
@@ -32,13 +32,13 @@ export class Front {
     return (this.#server.address() as AddressInfo).port;
   }
 
-  /** While the front is dark, it holds all bytes back. */
+  /** While the front is unreachable, it buffers all traffic. */
   setDark(isDark: boolean): void {
     this.#isDark = isDark;
     this.#notify();
   }
 
-  /** The connections that are open now stay open, and never carry another byte. */
+  /** The currently open connections stay open but never carry any more data. */
   abandonConnections(): void {
     for (const client of this.#clients) this.#abandoned.add(client);
     this.#notify();

@@ -13,7 +13,7 @@ import { eventually } from '../support/eventually.ts';
 import { Front } from './front.ts';
 import { glide, Programs } from './programs.ts';
 
-/** The programs of docs/clients.md against real servers that demand TLS, a user and a password. */
+/** The programs in docs/clients.md, against real servers that require TLS, a user and a password. */
 const folder = mkdtempSync(path.join(tmpdir(), 'failover-login-'));
 const certificate = issueCertificate(['localhost'], folder);
 const login = { username: 'shop', password: 'secret' };
@@ -63,7 +63,8 @@ const parameterStore = createServer(({ headers }, response) => {
 
 let programs: Programs;
 beforeAll(async () => {
-  // Somebody wrote both records: one turns TLS off, and the newest names a host that the programs were not given.
+  // Someone has tampered with both parameters: one turns TLS off, and the latest points to a host that the programs
+  // were not given.
   published.set('us-east-1', { ...recordOf(1, east), tls: false });
   published.set('us-west-2', { ...recordOf(99, west), primary: '127.0.0.1' });
   const settings = {
@@ -74,7 +75,7 @@ beforeAll(async () => {
     NODE_EXTRA_CA_CERTS: certificate.caFile,
     SSL_CERT_FILE: certificate.caFile,
   };
-  // Only on Linux does GLIDE take an authority from the environment.
+  // GLIDE only reads a CA from the environment on Linux.
   programs = new Programs(settings, process.platform === 'linux' ? glide : {});
 });
 afterAll(() => {
@@ -83,18 +84,22 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** Waits until each program has written since then, and expects all that was acknowledged to be in this cluster. */
+/**
+ * Waits until each program has written since the given time, and expects every acknowledged write to be in this
+ * cluster.
+ */
 const expectWrites = async ({ node }: typeof east, since: number): Promise<void> => {
   await eventually(() => programs.accepted(since).every((keys) => keys.length > 5));
   const keys = programs.accepted(since).flat();
   expect(await node.redis.exists(...keys)).toBe(keys.length);
 };
-/** Waits until the last write of each program has failed, so that none is acknowledged from before. */
+/** Waits until each program's last write has failed, so that no earlier write is still being acknowledged. */
 const allFail = () => eventually(() => Object.values(programs.written).every((all) => all.at(-1)?.error !== undefined));
 
-test('each program logs in over TLS at one of its hosts, whatever the records say', () => expectWrites(east, 0));
+test('each program authenticates over TLS with one of its hosts, regardless of what the parameters contain', () =>
+  expectWrites(east, 0));
 
-test('each program leaves a primary that has gone silent, and does not return to it', async () => {
+test('each program leaves a primary that has stopped responding, and does not return to it', async () => {
   east.front.setDark(true);
   await allFail();
   const movedAt = Date.now();
@@ -104,7 +109,7 @@ test('each program leaves a primary that has gone silent, and does not return to
   await expectWrites(west, Date.now());
 });
 
-test('each program leaves a node that answers READONLY, although the record stays the same', async () => {
+test('each program leaves a node that returns READONLY, even though the parameter does not change', async () => {
   await west.node.redis.replicaof('127.0.0.1', east.port);
   await allFail();
   west.node = startNode('promoted');

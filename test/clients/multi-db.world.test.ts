@@ -7,14 +7,14 @@ import { rules, rulesOfTheStart } from './multi-db/rules.ts';
 import { Stage } from './multi-db/stage.ts';
 import { nodeProgram } from './multi-db/writer.ts';
 
-/** docs/clients/multi-db/node-redis.mjs against real servers that demand TLS, a user and a password. */
+/** docs/clients/multi-db/node-redis.mjs against real servers that require TLS, a user and a password. */
 const folder = mkdtempSync(path.join(tmpdir(), 'failover-multi-db-'));
 const setting = { command: nodeProgram, certificate: issueCertificate(['localhost'], folder), patienceMs: 120_000 };
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test.each(Object.entries(rulesOfTheStart))('%s', (_, rule) => Stage.play(setting, rule));
 
-describe('side by side, because each mostly waits for health checks', () => {
+describe('concurrently, because each mostly waits for health checks', () => {
   const played = new Map<string, Promise<void>>();
   beforeAll(async () => {
     for (const [title, rule] of Object.entries(rules)) played.set(title, Stage.play(setting, rule));

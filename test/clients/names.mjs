@@ -1,5 +1,5 @@
 /**
- * Preloaded by a client program. Resolves the endpoints of a running sandbox, as a hosts file would, and resolves the
+ * Preloaded into a client program. Resolves a running sandbox's endpoints as a hosts file would, and resolves the
  * package's `endpoint()` to its source.
  */
 import dns from 'node:dns';

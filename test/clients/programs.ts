@@ -22,10 +22,10 @@ const nodeProgram = (name: string): readonly string[] => [
 
 type Commands = Readonly<Record<string, readonly string[]>>;
 
-/** GLIDE resolves names in native code, so it cannot be told the sandbox's names. */
+/** GLIDE resolves names in native code, so it cannot use the sandbox's names. */
 export const glide: Commands = { 'valkey-glide': nodeProgram('glide') };
 
-/** How each other program is run. The Python program is left out if its packages are missing. */
+/** The command for each of the other programs. The Python program is skipped if its packages are missing. */
 const commands: Commands = {
   'endpoint()': nodeProgram('package'),
   ioredis: nodeProgram('ioredis'),
@@ -35,7 +35,7 @@ const commands: Commands = {
   }),
 };
 
-/** The programs of docs/clients, each writing ten times a second. */
+/** The programs in docs/clients, each writing ten times a second. */
 export class Programs {
   readonly written: Readonly<Record<string, readonly Written[]>>;
   readonly #children: ChildProcess[] = [];
@@ -70,7 +70,7 @@ export class Programs {
     return written;
   }
 
-  /** The keys that each program has written since then, by the machine's clock. */
+  /** Returns the keys that each program has written since the given wall-clock time. */
   accepted(since: number): readonly (readonly string[])[] {
     return Object.values(this.written).map((all) =>
       all.filter(({ at, error }) => !error && at >= since).map(({ key }) => key),

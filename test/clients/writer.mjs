@@ -1,4 +1,7 @@
-/** `node --import ./names.mjs writer.mjs <program>`: writes ten times a second with one of docs/clients, and prints each result. */
+/**
+ * `node --import ./names.mjs writer.mjs <program>`: writes ten times a second with a program from docs/clients, and
+ * prints each result.
+ */
 const [, , program = ''] = process.argv;
 const { send } = await import(program);
 

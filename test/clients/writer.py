@@ -1,4 +1,4 @@
-"""`python3 writer.py <folder> <module>`: what writer.mjs does, with a Python program of docs/clients."""
+"""`python3 writer.py <folder> <module>`: the equivalent of writer.mjs for the Python programs in docs/clients."""
 import importlib
 import json
 import os

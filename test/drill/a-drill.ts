@@ -50,7 +50,7 @@ export const history: readonly Entry[] = [
   entry(40, 'page', 'failover', { subject: 'ALARM' }),
   entry(41, 'execution', 'RUNNING', { execution: 'one', stateMachine: 'failover' }),
   effect(43, 'elasticache:promotion-accepted'),
-  // This run found another run at work. The end of this run is not the end of the incident.
+  // This run found another run in progress, so its end is not the end of the incident.
   entry(44, 'state', 'CloseIncident', { at: 'exited', type: 'Task' }),
   effect(53, 'elasticache:writable'),
   effect(53.5, 'elasticache:promoted'),
@@ -78,7 +78,7 @@ export const write = (client: string, seconds: number, region: string): Write =>
 const timeToLiveMs = 600_000;
 const endedAt = at(70);
 
-/** The clients' keys on the new primary, if it has these writes. */
+/** The clients' keys on a new primary that has these writes. */
 export const stored = (writes: readonly Write[]): Map<string, Stored> =>
   new Map(
     writes.map(({ key, value, at: written }) => [
@@ -87,7 +87,7 @@ export const stored = (writes: readonly Write[]): Map<string, Stored> =>
     ]),
   );
 
-/** A drill in which every check holds, with changes. */
+/** Builds a drill that passes every check, with optional overrides. */
 export const aDrill = (changes: Partial<Observation> = {}): Observation => {
   const entries = changes.entries ?? history;
   const clients = ['parameter', 'record'].map((name) => ({

@@ -30,7 +30,7 @@ const write = (seconds: number, isStored = true) => ({
 const old = { region: west, host: endpointOf(east), writes: [write(-9), write(-1, false), write(52, false)] };
 const fresh = { region: west, host: endpointOf(west), writes: [write(46), write(69)] };
 
-/** The host changes at 40 s, and gets a new epoch at 65 s. */
+/** The host changes at 40 s and gets a new epoch at 65 s. */
 const observed: ObservedApplication = {
   cache: 'sessions',
   services: { [west]: 'production/web' },
@@ -47,7 +47,11 @@ test.each<[string, Partial<ObservedApplication>, string[]]>([
   ['is restarted twice', { entries: [...observed.entries, called(66)] }, ['restarted-once']],
   ['is restarted too early', { entries: [called(39), moved(40, east), stopped, paged] }, ['restarted-once']],
   ['crashes', { troubles: ['a task ended'] }, ['restarted-once']],
-  ['follows by itself', { tasks: [{ ...old, writes: [write(-9), write(36)] }, fresh] }, ['old-tasks-stayed']],
+  [
+    'picks up the new endpoint without a restart',
+    { tasks: [{ ...old, writes: [write(-9), write(36)] }, fresh] },
+    ['old-tasks-stayed'],
+  ],
   ['keeps the old host', { tasks: [old, { ...fresh, host: old.host }] }, ['application-came-back']],
   ['stops writing', { tasks: [old, { ...fresh, writes: [write(46)] }] }, ['application-came-back']],
   ['writes elsewhere', { tasks: [old, { ...fresh, writes: [write(69, false)] }] }, ['application-came-back']],
@@ -57,7 +61,7 @@ test.each<[string, Partial<ObservedApplication>, string[]]>([
     ['application-loss-within-bound'],
   ],
   ['is reported too early', { entries: [moved(40, east), called(41), paged, stopped] }, ['rollout-was-paged']],
-])('the drill judges an application that %s', (_, change, failed) => {
+])('the drill evaluates an application that %s', (_, change, failed) => {
   const verdicts = judgeApplication({ ...observed, ...change }, at(-5));
   expect(verdicts.flatMap(({ check, held }) => (held ? [] : check))).toEqual(failed);
 });
@@ -70,7 +74,7 @@ test('the drill counts lost writes, and a late write to the old primary does not
   expect(applicationLines(figures)[0]).toContain('lost 2 of 5 acknowledged writes');
 });
 
-test('the flags of an application are read, and refused where nothing would be restarted', () => {
+test('the application flags are parsed, and rejected if nothing would be restarted', () => {
   expect(readFlags(['--restart', '--cluster-mode'])).toMatchObject({ restart: true, clusterMode: true });
   expect(() => readFlags(['--restore', '--test', '--restart'])).toThrow('remove --restart');
   expect(() => readFlags(['--exported', 'out', '--restart'])).toThrow('list ecsServices');

@@ -60,7 +60,7 @@ const violations: readonly (readonly [check: string, change: Partial<Observation
   ],
 ];
 
-test.each(violations)('the check %s reports a violation (case %#)', (name, change, says) => {
+test.each(violations)('the %s check reports a violation (case %#)', (name, change, says) => {
   const verdict = judge(aDrill(change)).find(({ check }) => check === name);
   expect(verdict?.violations.join('\n')).toMatch(says);
 });
@@ -72,7 +72,7 @@ test('each check has a case in which it fails', () => {
 test.each<[string, Partial<Observation>]>([
   ['a correct failover', {}],
   ['a write that is lost after the recovery point', { stored: stored(allWrites.filter((each) => each.at !== at(-1))) }],
-  ['a function that fails in the dark Region', plus(failed(east))],
+  ['a function that fails in the unreachable Region', plus(failed(east))],
 ])('every check accepts %s', (_, change) => {
   expect(judge(aDrill(change)).filter(({ held }) => !held)).toEqual([]);
 });
@@ -88,7 +88,7 @@ const report = (observation: Observation): DrillReport =>
     versions: { project: 'x 1', node: 'v24', redis: 'valkey 8', os: 'linux' },
   });
 
-test('the report has the documented format, the measured times and the counts', () => {
+test('the report has the documented format, measured times and counts', () => {
   const made = report(aDrill());
   expect(DrillReport.parse(JSON.parse(JSON.stringify(made)))).toEqual(made);
   const client = { acknowledged: 4, errors: 30, outageMs: 59_000 };
@@ -124,7 +124,7 @@ test('the report has the documented format, the measured times and the counts', 
   ]);
 });
 
-test('the summary lists every check, with the violations of the failed ones', () => {
+test('the summary lists every check, with the violations of each failed check', () => {
   const made = report(aDrill({ oldPrimaryLink: 'down' }));
   const text = summaryOf(made)
     .map((line) => rendered(line, false))
@@ -132,11 +132,11 @@ test('the summary lists every check, with the violations of the failed ones', ()
   for (const { title } of made.checks) expect(text).toContain(title);
   expect(text).toMatch(/FAILED {2}us-east-1 replicates from us-west-2\n +its link to the new primary is down/);
   expect([made.held, text.includes('15 of 16 checks passed')]).toEqual([false, true]);
-  // The names of the milestones are for programs.
+  // Milestone names are meant for programs.
   expect(made.timeline.filter(({ milestone }) => text.includes(` s  ${milestone}\n`))).toEqual([]);
 });
 
-test('in the HTML report, a client that never came back still waits', () => {
+test('in the HTML report, a client that never recovered is shown as still waiting', () => {
   const drill = aDrill();
   const clients = drill.clients.map((client) => ({
     ...client,
@@ -157,11 +157,11 @@ test.each([
     'us-west-2  the record client cannot reach 127.0.1.1',
   ],
   [entry(1, 'call', 'ssm:GetParameter'), undefined],
-])('the drill prints a line for each event that people follow (case %#)', (happened, line) => {
+])('the drill prints a line for each event that matters to the user (case %#)', (happened, line) => {
   expect(lineOf(happened, scene)).toBe(line);
 });
 
-test('the drill prints one line for a step that a run repeats, and prints it again for the next run', () => {
+test('the drill prints a repeated step once per run', () => {
   const steps = [
     ['first', 'CheckPromotion'],
     ['first', 'UpdateDns'],
@@ -177,7 +177,7 @@ test('the drill prints one line for a step that a run repeats, and prints it aga
   ]);
 });
 
-test('the drill loses the home Region, promotes the preferred one, and runs the clients in the Region of their alarm', () => {
+test("the drill takes down the home Region, promotes the preferred Region, and runs the clients in their alarm's Region", () => {
   expect(scene).toMatchObject({ home: east, standby: west, members: [east, west], clientsAt: outside });
   expect(() => sceneOf(configWith({ policy: { ...sessions.policy, automation: 'approve' } }))).toThrow(SandboxError);
 });
@@ -190,7 +190,7 @@ test.each([
   expect(timeLimitMs(readFlags(args), 120)).toBe(seconds * 1000);
 });
 
-test('the drill reads every flag, and each flag has a default', () => {
+test('the drill parses every flag, and each flag has a default', () => {
   const defaults = {
     help: false,
     json: false,
@@ -222,13 +222,13 @@ test.each([
   ['--restore --kind node --cluster-mode', /remove --cluster-mode$/],
   ['--restore --kind node --config own.ts', /^--kind only applies to the demo/],
   ['--port 70000', /^--port expects a whole number from 1 to 65535, not '70000'$/],
-])('the drill refuses %s with one line', (args, says) => {
+])('the drill rejects %s with one line', (args, says) => {
   const read = () => readFlags(args.split(' '));
   expect(read).toThrow(UsageError);
   expect(read).toThrow(says);
 });
 
-test("Route 53's control plane is lost with us-east-1 only if the name can follow without it", () => {
+test('the Route 53 control plane only goes down with us-east-1 if DNS can fail over without it', () => {
   const config = configWith(withTakeover);
   expect([sceneOf(config), sceneOf(config, 'switchover'), scene].map(({ losesRoute53 }) => losesRoute53)).toEqual([
     true,
@@ -238,7 +238,7 @@ test("Route 53's control plane is lost with us-east-1 only if the name can follo
   expect(readFlags(['--route53-up'])).toMatchObject({ route53Up: true });
 });
 
-test('a drill without the control plane fails unless the flag brought the clients back', () => {
+test('a drill without the control plane fails unless the takeover flag restored the clients', () => {
   const seen = effect(55, 'route53:HealthChanged', west, { path: '/sessions', isHealthy: false });
   const found = (change: Partial<Observation>) =>
     judge(aDrill({ scene: sceneOf(configWith(withTakeover)), ...change })).find(
@@ -253,12 +253,12 @@ test('a drill without the control plane fails unless the flag brought the client
 
 test.each([
   ['follows in time', 'loss', [-1, 58, 69], [], []],
-  ['loses the replication lag', 'loss', [58, 69], [-1], []],
+  ['loses unreplicated writes', 'loss', [58, 69], [-1], []],
   ['loses a write in a switchover', 'switchover', [58, 69], [-1], ['proxy-lost-nothing']],
   ['loses a write to the old primary', 'loss', [-1, 58, 69], [61], ['proxy-lost-nothing']],
   ['waits for the old primary', 'loss', [-1, 69], [], ['proxy-followed']],
   ['stops writing', 'loss', [-1, 58], [], ['proxy-followed']],
-] as const)('the checks of --proxy judge a client that %s', (_, kind, kept, lost, failed) => {
+] as const)('the --proxy checks evaluate a client that %s', (_, kind, kept, lost, failed) => {
   const writesAt = (times: readonly number[]) => times.map((seconds) => write('default', seconds, west));
   const scene = { ...aDrill().scene, kind, proxy: true } as const;
   const verdicts = judge(aDrill({ scene, byDefault: writesAt([...kept, ...lost]), stored: stored(writesAt(kept)) }));
@@ -275,7 +275,7 @@ test.each([
     [20],
     ['it lost 1 writes. The first is drill:default:20'],
   ],
-])('the checks of --stale-reads judge a client that %s', (_, reads, lost, violations) => {
+])('the --stale-reads checks evaluate a client that %s', (_, reads, lost, violations) => {
   const verdicts = judge(
     aDrill({
       scene: { ...scene, proxy: true, staleReads: true },
@@ -286,7 +286,7 @@ test.each([
   expect(verdicts.flatMap((verdict) => verdict.violations)).toEqual(violations);
 });
 
-test('with stale reads, a write on the promoted replica before its key does not end the outage', () => {
+test('with stale reads, a write to the promoted replica before the key changes does not end the outage', () => {
   const byDefault = [53.1, 53.2, 55, 55.6].map((seconds) => write('default', seconds, west));
   expect(proxyClientBackAt(aDrill({ scene: { ...scene, proxy: true, staleReads: true }, byDefault }))).toBe(at(55));
 });

@@ -3,7 +3,7 @@ import { publishedIn } from '../../sandbox/drill/observe.ts';
 import { recordOf } from '../support/readings.ts';
 import { east, west } from '../support/sessions.ts';
 
-test('a missing or invalid parameter counts as no record, and throws no error', () => {
+test('a missing or invalid parameter is treated as unpublished and does not throw', () => {
   const values: Readonly<Record<string, string>> = {
     [east]: JSON.stringify(recordOf(east, 3)),
     [west]: 'test',

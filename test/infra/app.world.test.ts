@@ -9,7 +9,7 @@ import { functionCode } from '../../infra/constructs/files.ts';
 import { readAssembly } from '../../sandbox/cloudformation.ts';
 import { freshAssembly } from '../../sandbox/world/assembly.ts';
 
-/** A copy of the app, whose configuration the tests may break. */
+/** A copy of the app, whose configuration the tests can break. */
 const at = mkdtempSync(path.join(tmpdir(), 'failover-app-'));
 const app = (cwd: string, env: NodeJS.ProcessEnv = {}) =>
   spawnSync(process.execPath, ['infra/app.ts'], { cwd, encoding: 'utf8', env: { ...process.env, ...env } });
@@ -29,7 +29,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(at, { recursive: true }));
 
-/** The functions of the demo, and the optional ones that it lacks. */
+/** The demo's functions, plus the optional ones that it does not have. */
 const allFunctions = async () => {
   const demo = readFileSync('failover.config.ts', 'utf8');
   const services = "ecsServices: { 'us-west-2': [{ cluster: 'production', service: 'web' }] },";
@@ -38,7 +38,7 @@ const allFunctions = async () => {
   return deployedFunctions(readAssembly((await freshAssembly({ root: at })).directory));
 };
 
-test('all functions have the same code, of which each loads only its handler and what that needs', async () => {
+test("all functions share the same code, and each loads only its handler and that handler's dependencies", async () => {
   const deployed = await allFunctions();
   const [code = '', ...others] = new Set(deployed.map(({ code }) => code));
   expect(others).toEqual([]);
@@ -62,7 +62,7 @@ test.each(['PromoteRegions', '../index', undefined])('a function named %s fails 
   );
 });
 
-test('an app stages the code once for each configuration, with that configuration', () => {
+test('an app stages the code once per configuration, together with that configuration', () => {
   const program = `import { App, Stack } from 'aws-cdk-lib';
     import config from './failover.config.ts';
     import { bundled } from './infra/constructs/function-code.ts';
@@ -88,7 +88,7 @@ test('too many datastores for one stack stop the app with one line and status 2'
   expect([status, stderr.trim()]).toEqual([2, expect.stringMatching(why)]);
 });
 
-test('a wrong configuration stops the app with a line for each problem and status 2', () => {
+test('an invalid configuration stops the app with one line per problem and status 2', () => {
   const wrong = `import { defineConfig } from './functions/contract/define-config.ts';
     export default defineConfig({ account: '1', regions: ['us-east-1', 'us-west-2'], witness: 'us-east-1', datastores: {} });`;
   writeFileSync(path.join(at, 'failover.config.ts'), wrong);

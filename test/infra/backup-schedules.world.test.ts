@@ -42,7 +42,7 @@ test.each<[Times, Times, number]>([
   [{ at: '03:00' }, { at: '02:00' }, 1],
   [{ at: '03:00' }, { at: '03:00', every: '6h' }, 1],
   [{ at: '03:00' }, { at: '3:00', every: '24h' }, 0],
-])('a deployment from %j to %j creates %d rate, and so starts as many backups', (before, after, count) => {
+])('a deployment from %j to %j creates %d rate schedules, and so starts that many backups', (before, after, count) => {
   const old = expressionsOf(before);
   const created = [...expressionsOf(after)].filter(([id]) => !old.has(id));
   expect(created.filter(([, expression]) => expression.startsWith('rate('))).toHaveLength(count);

@@ -11,7 +11,7 @@ import { synthesise } from './synthesised.ts';
 
 const withLinter = pathOf('cfn-lint') ? test : test.skip;
 
-withLinter('a pipeline that stops at errors of cfn-lint passes the templates (needs cfn-lint)', async () => {
+withLinter('the templates pass a pipeline that fails on cfn-lint errors (needs cfn-lint)', async () => {
   const { directory } = await freshAssembly();
   const templates = globSync(path.join(directory, '*.template.json'));
   const { stdout } = spawnSync('cfn-lint', ['--format', 'json', '--', ...templates], { encoding: 'utf8' });
@@ -20,7 +20,10 @@ withLinter('a pipeline that stops at errors of cfn-lint passes the templates (ne
   expect(findings.filter(({ Level }) => Level === 'Error').map(({ Message }) => Message)).toEqual([]);
 });
 
-/** The CDK repeats a function's dependency on its role, and cfn-lint lacks one action of Route 53: see `amendments`. */
+/**
+ * The CDK repeats a function's dependency on its role, and cfn-lint does not know one Route 53 action: see
+ * `amendments`.
+ */
 const usualWarnings = /dependency already enforced|listresourcerecordsetprotections/;
 
 withLinter.each([false, true])(

@@ -21,7 +21,7 @@ const idsOf = ({ resources }: Synthesised, type: string) =>
 const statementsOf = (stack: Synthesised, role: string) =>
   policiesIn(stack).flatMap((policy) => (policy.role === role ? policy.document.Statement : []));
 
-/** What the statements of a role allow or deny, without their ids, and without the writing of its log. */
+/** Returns what a role's statements allow or deny, without their ids or the permission to write logs. */
 const rightsOf = (stack: Synthesised, role: string, effect: 'Allow' | 'Deny') =>
   statementsOf(stack, role)
     .filter(({ Effect, Action }) => Effect === effect && !String(Action).includes('logs:PutLogEvents'))
@@ -33,8 +33,8 @@ const mayCall = (action: string) =>
     .filter((each) => rightsOf(compact, roleOf(each), 'Allow').some((right) => right.includes(`"${action}"`)))
     .map(nameOf);
 
-test('compact changes nothing of a function but its role and its log group, and no other kind of resource', () => {
-  // The code and the hash of the deployment contain the configuration.
+test("compact only changes a function's role and log group, and does not change any other resource type", () => {
+  // The code and the deployment hash include the configuration.
   const differing = /^(Role|RoleArn|LoggingConfig|Code|DEPLOYMENT)$/;
   const rest = ({ resources }: Synthesised) =>
     Object.entries(resources)
@@ -46,7 +46,7 @@ test('compact changes nothing of a function but its role and its log group, and 
   expect(Object.fromEntries(rest(compact))).toEqual(Object.fromEntries(rest(separate)));
 });
 
-test('a role allows exactly what its functions may do without compact', () => {
+test('a role allows exactly what its functions are allowed to do without compact', () => {
   const byRole = Map.groupBy(idsOf(compact, 'AWS::Lambda::Function'), (id) =>
     roleOf(compact.resources[id]?.Properties),
   );
@@ -56,7 +56,7 @@ test('a role allows exactly what its functions may do without compact', () => {
   }
 });
 
-test('only the role in the VPC has a Deny, and that binds the code of every function', () => {
+test("only the VPC role has a Deny, and it applies to every function's code", () => {
   const roles = [...new Set(functionsOf(compact).map(roleOf))];
   const denials = roles.flatMap((role) => statementsOf(compact, role).filter(({ Effect }) => Effect === 'Deny'));
   expect(denials).toMatchObject([
@@ -76,12 +76,12 @@ test.each([
   ['elasticache:DeleteServerlessCache', ['MeasureBackups']],
   ['states:SendTaskSuccess', ['AnswerRequest']],
   ['ecs:UpdateService', ['Restart']],
-])('one role may call %s: that of %j', (action, functions) => {
+])('only one role may call %s: the role of %j', (action, functions) => {
   expect(mayCall(action)).toEqual(functions);
   expect(new Set(functions.map((name) => roleOf(functionsIn(compact).get(name)))).size).toBe(1);
 });
 
-test('only the role in the VPC is new, and the statements of the other roles stay in place', () => {
+test("only the VPC role is new, and the other roles' statements stay in place", () => {
   const before = idsOf(separate, 'AWS::IAM::Role');
   expect(idsOf(compact, 'AWS::IAM::Role').filter((id) => !before.includes(id))).toEqual([
     expect.stringContaining('SharedVpcRole'),
@@ -94,7 +94,7 @@ test('only the role in the VPC is new, and the statements of the other roles sta
   }
 });
 
-test('the functions share three log groups, and each may write its own', () => {
+test('the functions share three log groups, and each function may write to its own', () => {
   expect(new Set(functionsOf(compact).map(logOf)).size).toBe(3);
   for (const each of functionsOf(compact)) {
     const writes = statementsOf(compact, roleOf(each)).filter(({ Action }) => Action.includes('logs:PutLogEvents'));
@@ -102,7 +102,7 @@ test('the functions share three log groups, and each may write its own', () => {
   }
 });
 
-test('no policy repeats the id of a statement', () => {
+test('no policy has duplicate statement ids', () => {
   for (const { id, document } of policiesIn(compact)) {
     const sids = document.Statement.flatMap(({ Sid }) => Sid ?? []);
     expect([id, sids]).toEqual([id, [...new Set(sids)]]);
@@ -112,7 +112,7 @@ test('no policy repeats the id of a statement', () => {
 test.each([
   ['without compact', separate, ['CreateClusterRole', 'CloseRestoreRole', 'WatchCachesRole', 'MeasureBackupsRole']],
   ['with compact', compact, ['CreateClusterRole', 'OpenRestoreRole', 'WatchCachesRole', 'MeasureBackupsRole']],
-])("%s, the functions of backups cannot write a datastore's items of the journal", (_, stack, roles) => {
+])("%s, the backup functions cannot write a datastore's journal items", (_, stack, roles) => {
   for (const role of roles) {
     const { call } = holdersIn(stack, region)(role);
     const mayWrite = (name: string) =>
@@ -123,7 +123,7 @@ test.each([
   }
 });
 
-test('the table in SECURITY.md has one row for each role of the functions', () => {
+test('the table in SECURITY.md has one row for each function role', () => {
   const known = new Set(functionsOf(compact).map(nameOf));
   const table = /^\| functions \| may .*?\n\n/ms.exec(pageOf('SECURITY.md').text)?.[0] ?? '';
   const rows = table.split('\n').map((row) => (row.split('|')[1]?.match(/\w+/g) ?? []).filter((it) => known.has(it)));

@@ -5,13 +5,13 @@ import type { Config } from '../../functions/contract/config.ts';
 const { account, regions } = demo;
 const { sessions } = demo.datastores;
 const { catalog } = demo.backups ?? {};
-if (!sessions || !catalog) throw new Error('the demo names its datastore sessions, and its cache catalog');
+if (!sessions || !catalog) throw new Error('expected the demo to have the datastore sessions and the cache catalog');
 
 const secret = Object.fromEntries(
   regions.map((region) => [region, `arn:aws:secretsmanager:${region}:${account}:secret:sessions-AbCdEf`]),
 );
 
-/** The demo with every option of a datastore, and without caches that are only backed up. */
+/** The demo with every datastore option and no backup-only caches. */
 export const everyOption: Config = {
   ...demo,
   backups: undefined,
@@ -34,7 +34,7 @@ const access = { tls: true, auth: { iam: { user: 'Failover' } } };
 
 const warmUp = `arn:aws:lambda:us-west-2:${account}:function:Fill-Catalog`;
 
-/** The demo with IAM authentication, a key and a warm-up, and with capitals in names, as people write them. */
+/** The demo with IAM authentication, a key, a warm-up, and the mixed-case names that users tend to write. */
 export const namesWithCapitals: Config = {
   ...demo,
   datastores: { sessions: { ...sessions, access } },
@@ -45,7 +45,7 @@ const withSecret = { access: { tls: true, auth: { secret } }, plainParameters: t
 
 const ecsServices = Object.fromEntries(regions.map((region) => [region, [{ cluster: 'production', service: 'web' }]]));
 
-/** The demo with every part that has a fixed name or a grant of its own. */
+/** The demo with every component that has a fixed name or its own grant. */
 export const everyPart: Config = {
   ...demo,
   ...{ pager: true, fewerWakes: true, chat: true, dashboard: true, approveInConsole: true },
@@ -55,7 +55,7 @@ export const everyPart: Config = {
   backups: { catalog: { ...catalog, ...withSecret, ecsServices } },
 };
 
-/** A cache of this kind, whose ids begin with `id`. It has a spare in both Regions, and an IAM login. */
+/** A cache of this kind whose ids begin with `id`. It has a spare in both Regions and uses IAM authentication. */
 export const cacheOf = (kind: BackedUpCache['kind'], id: string): BackedUpCache => {
   const place = kind === 'serverless' ? { subnets: ['subnet-0a', 'subnet-0b'] } : { subnetGroup: 'caches' };
   const settings = { ...place, securityGroups: ['sg-0'], userGroups: [`${id}-users`] };
@@ -72,7 +72,7 @@ export const cacheOf = (kind: BackedUpCache['kind'], id: string): BackedUpCache 
   };
 };
 
-/** The demo with a replication group, a serverless cache and a lone node under `backups`. */
+/** The demo with a replication group, a serverless cache and a standalone node under `backups`. */
 export const everyKind: Config = {
   ...demo,
   backups: { catalog, carts: cacheOf('serverless', 'carts'), jobs: cacheOf('node', 'jobs') },

@@ -11,13 +11,13 @@ const parts: (string | { Ref: string })[] = Object(dashboard?.Properties.Dashboa
 const body = JSON.parse(parts.map((part) => (typeof part === 'string' ? part : part.Ref)).join(''));
 const [, primaries, ...rest] = body.widgets.map(({ properties }: { properties: object }) => properties);
 
-test('below the heading is the primary of each datastore and cache, from the checks of the last three minutes', () => {
+test("the first row shows each datastore's and cache's primary, based on the last three minutes of checks", () => {
   expect(primaries.title).toContain('Expect 4 rows');
   expect(primaries.query).toMatch(/^SOURCE '\w*ReconcileLog\w*' \| SOURCE '\w*WatchCachesLog\w*' \| filter/);
   expect(primaries.query).toContain('filter toMillis(@timestamp) >= (now() * 1000 - 180000)');
 });
 
-test('then comes the age of the backups in each Region that can restore them, with its time, and never an old one', () => {
+test('the next row shows the backup age with its timestamp in each Region that can restore, and never a stale value', () => {
   const tiles = (...names: string[]) =>
     names.map((name) => [
       'GlobalDatastoreFailover',

@@ -21,7 +21,7 @@ const stagingConfig = copyFor('staging', everyPart);
 const [production, staging] = [synthesise(everyPart), synthesise(stagingConfig)];
 type Stacks = ReadonlyMap<string, Synthesised>;
 
-test('two deployments share no stack, fixed name or export', () => {
+test('two deployments do not share any stack, fixed name or export', () => {
   const fixed = (stacks: Stacks) => [
     ...stacks.keys(),
     ...[...stacks.values()].flatMap(
@@ -36,17 +36,17 @@ test('two deployments share no stack, fixed name or export', () => {
   expect([...staging.keys()].filter((name) => !name.startsWith('staging-failover-'))).toEqual([]);
 });
 
-test('no alarm, rule, dashboard or workflow of a named deployment leads to the one without a name', () => {
+test('no alarm, rule, dashboard or workflow in a named deployment refers to the unnamed deployment', () => {
   const texts = [...staging.values()].flatMap(({ resources }) =>
     Object.values(resources)
-      // These admit the alarms of its datastores, whose names begin with `failover-`.
+      // These allow the deployment's datastore alarms, whose names begin with `failover-`.
       .filter(({ Type }) => !['AWS::SNS::TopicPolicy', 'AWS::Lambda::Permission'].includes(Type))
       .map(({ Properties }) => JSON.stringify(Properties).replace(/\\"Comment\\": .*?\\n/g, '')),
   );
   expect(texts.flatMap(misdirectedIn)).toEqual([]);
 });
 
-/** Each action that changes something, with each resource on which a role or a policy for people allows it. */
+/** Lists each mutating action with each resource on which a role or an operator policy allows it. */
 const changesOf = (stacks: Stacks) =>
   [...stacks.values()]
     .flatMap(policiesIn)
@@ -59,13 +59,16 @@ const changesOf = (stacks: Stacks) =>
         .flatMap((action) => [Resource].flat().flatMap((arn) => (typeof arn === 'string' ? { action, arn } : []))),
     );
 
-/** What belongs to the account, and to no deployment. A condition limits each grant on a zone to its own records. */
+/**
+ * Resources that belong to the account, not to a deployment. A condition limits each hosted zone grant to the
+ * deployment's own records.
+ */
 const ofTheAccount = /^\*$|:(event-bus|hostedzone|key)\/|:(subnetgroup|parametergroup|cluster):/;
 
 test.each([
   ['production', production, staging, 'sessions-staging'],
   ['staging', staging, production, 'sessions'],
-])('no role or policy of %s can change what the other deployment changes', (_, own, other, datastore) => {
+])('no role or policy in %s can change what the other deployment changes', (_, own, other, datastore) => {
   const theirs = changesOf(other)
     .filter(({ arn }) => !ofTheAccount.test(arn))
     .map(({ arn }) => arn.replaceAll('?', '1').replace(/\*$/, 'endpoint').replace('*', datastore));
@@ -78,7 +81,7 @@ test.each([
   expect(new Set(anywhere)).toEqual(new Set(['ec2', 'firehose', 'logs', 'xray']));
 });
 
-test('the exports name what is controlled, and stay the same in every release', () => {
+test('the exports identify the controlled resources and stay the same in every release', () => {
   const outputs: { Export?: { Name: string } }[] = Object.values(
     JSON.parse(stackOf(production, `failover-${region}`).text).Outputs,
   );
@@ -93,14 +96,14 @@ test('the exports name what is controlled, and stay the same in every release', 
 
 const { sessions } = everyPart.datastores;
 const ofStaging = stagingConfig.datastores['sessions-staging'];
-if (!sessions || !ofStaging) throw new Error('the demo names its datastore sessions');
+if (!sessions || !ofStaging) throw new Error('expected the demo to have the datastore sessions');
 
 test('a renamed datastore keeps its exports', () => {
   const exportsOf = (config: Config) => claimsAt({ config, region }).map(({ exportName }) => exportName);
   expect(exportsOf({ ...everyPart, datastores: { logins: sessions } })).toEqual(exportsOf(everyPart));
 });
 
-test('a spare is claimed like any other cluster of its Region', () => {
+test('a spare is claimed like any other cluster in its Region', () => {
   const config = structuredClone(everyPart);
   Object.assign(config.backups?.catalog?.restore[region] ?? {}, { spare: 'catalog-spare' });
   const claim = { setting: `backups.catalog.restore.${region}.spare`, exportName: 'failover:cluster:catalog-spare' };
@@ -130,26 +133,26 @@ test.each<[string, Partial<Config>, string]>([
     { datastores: { catalog: ofStaging } },
     'datastores.catalog: the unnamed deployment also uses this name',
   ],
-])('an app whose two deployments share %s is refused', (_, change, line) => {
+])('an app whose two deployments share %s is rejected', (_, change, line) => {
   const app = new App();
   place(new Stack(app, 'One', { env }), everyPart);
   expect(() => place(new Stack(app, 'Two', { env }), { ...stagingConfig, ...change })).toThrow(line);
   expect(place(new Stack(app, 'Three', { env }), stagingConfig).region).toBe(region);
 });
 
-test('a second configuration without a name of its own is told to get one', () => {
+test('a second configuration without its own name gets an error that asks for one', () => {
   const app = new App();
   new Stack(app, `failover-${region}`);
   expect(() => addFailoverStacks(app, everyPart)).toThrow(/^name: expected a name that no other configuration uses/);
 });
 
-test('a stack takes one deployment, because the ids of its outputs are fixed', () => {
+test('a stack can only contain one deployment, because its output ids are fixed', () => {
   const stack = new Stack(new App(), 'One', { env });
   place(stack, everyPart);
   expect(() => place(stack, stagingConfig)).toThrow('give each deployment its own stack');
 });
 
-test.each([false, true])('a topic that two deployments share keeps one policy (one of the app: %s)', (hasOwn) => {
+test.each([false, true])("a topic that two deployments share keeps a single policy (the app's own: %s)", (hasOwn) => {
   const stacks = templatesOf((app) => {
     const stack = new Stack(app, 'Shared', { env });
     const topic = new Topic(stack, 'Topic');

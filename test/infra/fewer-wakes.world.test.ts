@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { everyPart } from './configurations.ts';
 import { memberStack } from './synthesised.ts';
 
-/** The alarms of us-west-2 by name, each with the states in which the pager gets it. */
+/** The alarms in us-west-2 by name, each with the states that are sent to the pager. */
 const alarmsWith = (fewerWakes: boolean) => {
   const stack = memberStack({ ...everyPart, fewerWakes, wakeOnCompositeAlarms: false }, 'us-west-2');
   const idOf = (name: string) =>
@@ -26,7 +26,7 @@ const alarmsWith = (fewerWakes: boolean) => {
 
 const [before, after] = [alarmsWith(false), alarmsWith(true)];
 
-test("with fewerWakes, the pager gets only the dead man's switches later, and mail gets every alarm as before", () => {
+test("with fewerWakes, only the dead man's switches reach the pager later, and email still gets every alarm", () => {
   const changed = [...after].filter(([name, { pager }]) => pager.join() !== before.get(name)?.pager.join());
   expect(Object.fromEntries(changed.map(([name, { pager }]) => [name, pager]))).toEqual({
     'failover-sessions-probe-ran': [],
@@ -37,13 +37,13 @@ test("with fewerWakes, the pager gets only the dead man's switches later, and ma
   expect([...before].filter(([name, { mail }]) => mail.join() !== after.get(name)?.mail.join())).toEqual([]);
 });
 
-test('checks-stopped has both switches in its rule, and no lasting alarm can hide it', () => {
+test('checks-stopped has both switches in its rule, and no long-running alarm can mask it', () => {
   const { AlarmRule, ActionsSuppressor } = { ...after.get('failover-checks-stopped')?.properties };
   expect(JSON.stringify(AlarmRule)).toMatch(/ALARM\(.*ProbeRan.* OR INSUFFICIENT_DATA\(.*Unwatched/);
   expect(JSON.stringify(ActionsSuppressor)).toContain('ExecutionsTimedOut');
 });
 
-test('only with fewerWakes does probe-ran wait for its first data', () => {
+test('probe-ran waits for its first data only with fewerWakes', () => {
   const warmUps = [before, after].map(
     (alarms) => alarms.get('failover-sessions-probe-ran')?.properties.WarmUpConfiguration,
   );

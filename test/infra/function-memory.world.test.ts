@@ -4,7 +4,7 @@ import { Config } from '../../functions/contract/config.ts';
 import { memoryInForce } from '../../functions/readiness/function-memory.ts';
 import { memberStack } from './synthesised.ts';
 
-test('functionMemory is the memory of every function that connects to its cache, and of no other', () => {
+test('functionMemory applies to every function that connects to its cache, and to no others', () => {
   const datastores = { sessions: { ...demo.datastores.sessions, functionMemory: 1769 } };
   const backups = { catalog: { ...demo.backups?.catalog, functionMemory: 1769 } };
   const functions = memberStack(Config.parse({ ...demo, datastores, backups }), 'us-east-1').ofType(
@@ -18,7 +18,7 @@ test('functionMemory is the memory of every function that connects to its cache,
   ]);
 });
 
-test('without the setting, the functions have the memory that readiness reckons with', () => {
+test('without the setting, the functions have the memory that the readiness check assumes', () => {
   const datastores = { sessions: { ...demo.datastores.sessions, access: { tls: true } } };
   const functions = memberStack(Config.parse({ ...demo, datastores }), 'us-east-1').ofType('AWS::Lambda::Function');
   const memoryOf = (name: string) =>

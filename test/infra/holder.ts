@@ -7,8 +7,8 @@ import { policiesIn, type Synthesised } from './templates.ts';
 const { account } = demo;
 
 /**
- * Somebody in a Region with the policies whose logical ids contain `name`, and with `more`. A reference stands for the
- * table `journal`.
+ * A principal in a Region that has `more` and the policies whose logical ids contain `name`. Any reference resolves to
+ * the `journal` table.
  */
 export const holdersIn =
   (stack: Synthesised, here: string) =>

@@ -30,8 +30,13 @@ test.each<[statement: object, faults: string[]]>([
   expect(await iamFaultsIn({ resources })).toEqual(faults.map((fault) => `Policy: ${fault}`));
 });
 
-test.each(Object.keys(amendments))('%s is amended only while the reference has no resource for it', async (name) => {
-  const [service = '', action = ''] = name.split(':');
-  const types = (await iamActionExists(service, action)) ? (await iamActionDetails(service, action)).resourceTypes : [];
-  expect(types).toEqual([]);
-});
+test.each(Object.keys(amendments))(
+  '%s is amended only as long as the reference lists no resource for it',
+  async (name) => {
+    const [service = '', action = ''] = name.split(':');
+    const types = (await iamActionExists(service, action))
+      ? (await iamActionDetails(service, action)).resourceTypes
+      : [];
+    expect(types).toEqual([]);
+  },
+);

@@ -8,8 +8,8 @@ import {
 import type { Synthesised } from './templates.ts';
 
 /**
- * What AWS's reference contradicts in the statements of a template: those of roles, of trust policies and of resource
- * policies. IAM accepts such a statement without a word, and then denies the call.
+ * Lists the statements in a template's role, trust and resource policies that contradict AWS's reference. IAM silently
+ * accepts such a statement and then denies the call.
  * https://docs.aws.amazon.com/service-authorization/latest/reference/
  */
 export const iamFaultsIn = async ({ resources }: Pick<Synthesised, 'resources'>): Promise<readonly string[]> => {
@@ -22,13 +22,13 @@ export const iamFaultsIn = async ({ resources }: Pick<Synthesised, 'resources'>)
   return [...new Set(faults)];
 };
 
-/** Where the reference is incomplete: the type of resource that each of these actions takes. */
+/** Fills gaps in the reference with the resource type that each of these actions accepts. */
 export const amendments: Readonly<Record<string, string>> = {
   // The reference lists no type, but AWS checks the state machine, and the CDK's `grantTaskResponse` grants on it.
   // https://github.com/aws/aws-cdk/pull/8486
   'states:SendTaskSuccess': 'statemachine',
   'states:SendTaskFailure': 'statemachine',
-  // The API has this call, and the reference does not. The type is assumed to be that of `ListResourceRecordSets`.
+  // The API has this call, but the reference does not. Its type is assumed to match `ListResourceRecordSets`.
   // https://docs.aws.amazon.com/cli/latest/reference/route53/list-resource-record-set-protections.html
   'route53:ListResourceRecordSetProtections': 'hostedzone',
 };
@@ -69,7 +69,7 @@ interface Action {
   readonly keys: readonly string[];
 }
 
-/** The actions that a name stands for. It may have wildcards. */
+/** Expands an action name, which may contain wildcards. */
 const actionsOf = async (name: string): Promise<readonly Action[]> => {
   const [service = '', pattern = ''] = name.split(':');
   if (!(await iamServiceExists(service))) return [];
@@ -87,19 +87,19 @@ const actionsOf = async (name: string): Promise<readonly Action[]> => {
   );
 };
 
-/** Compares the parts between colons. A last part `*` stands for all remaining ones. */
+/** Compares the colon-separated parts. A trailing `*` matches all remaining parts. */
 const isOfType = (arn: string, format: string): boolean => {
   const [parts, formats] = [arn.split(':'), format.split(':')];
   const isOpen = parts.at(-1) === '*' && parts.length <= formats.length;
   if (!isOpen && parts.length !== formats.length) return false;
   return parts.slice(0, isOpen ? -1 : undefined).every((part, index) => {
-    // Only the slash tells an object from its bucket.
+    // Only the slash distinguishes an object from its bucket.
     const pattern = formats[index]?.replace(/\$\{BucketName\}/, '[^/]+').replace(/\$\{\w+\}/g, '.+');
     return new RegExp(`^${pattern}$`).test(part);
   });
 };
 
-/** An ARN for each type of resource to which a statement refers. */
+/** An example ARN for each resource type that a statement refers to. */
 const examples: Readonly<Record<string, string>> = {
   'AWS::DynamoDB::Table': 'arn:aws:dynamodb:region:account:table/name',
   'AWS::KMS::Key': 'arn:aws:kms:region:account:key/id',
@@ -111,10 +111,10 @@ const examples: Readonly<Record<string, string>> = {
   'AWS::StepFunctions::StateMachine': 'arn:aws:states:region:account:stateMachine:name',
 };
 
-/** `Ref` gives the ARN of these types, and the name of all others. */
+/** `Ref` returns the ARN for these types, and the name for all others. */
 const referredByArn = ['AWS::SNS::Topic', 'AWS::StepFunctions::StateMachine'];
 
-/** The text that CloudFormation would make of a value, with examples for what only a deployment knows. */
+/** Resolves a value as CloudFormation would, using examples for values that are only known at deployment. */
 const textOf = (value: unknown, resources: Synthesised['resources']): string => {
   if (typeof value === 'string') return value;
   const { Ref, 'Fn::GetAtt': [id = Ref, attribute] = [], 'Fn::Join': join } = Object(value);
@@ -122,6 +122,6 @@ const textOf = (value: unknown, resources: Synthesised['resources']): string => 
   const type = resources[id]?.Type ?? '';
   if (Ref !== undefined && !referredByArn.includes(type)) return 'name';
   const example = Ref !== undefined || attribute === 'Arn' ? examples[type] : undefined;
-  if (example === undefined) throw new Error(`no example of an ARN for ${JSON.stringify(value)}`);
+  if (example === undefined) throw new Error(`no example ARN for ${JSON.stringify(value)}`);
   return example;
 };

@@ -77,15 +77,15 @@ describe.each<[string, Config]>([
         .map((name) => `${name} ${called} ${JSON.stringify(input)}`),
     );
 
-  test('each function may make its calls for serverless caches and lone nodes', () => {
+  test('each function is allowed to make its calls for serverless caches and standalone nodes', () => {
     expect(those(needed, false)).toEqual([]);
   });
 
-  test('nobody may delete more than the cache of a test, keep its data, or create another cache', () => {
+  test('no role may delete anything but a test cache, keep its data, or create another cache', () => {
     expect(those(forbidden, true)).toEqual([]);
   });
 
-  test('an IAM login works on a serverless cache and on its test, and a VPC endpoint leads only to such a cache', () => {
+  test('IAM authentication works on a serverless cache and its test cache, and a VPC endpoint is limited to those caches', () => {
     const resources = ['carts-w', 'restore-test-carts'].map(
       (name) => `arn:aws:elasticache:${west}:${account}:serverlesscache:${name}`,
     );
@@ -106,7 +106,7 @@ test('a deployment without such caches has none of their permissions', async () 
   expect(JSON.stringify(granted).match(/serverless|VpcEndpoint|proof/gi)).toBeNull();
 });
 
-test('serverless caches alone get no permission for nodes, their network interfaces or their logs', () => {
+test('with only serverless caches, there are no permissions for nodes, their network interfaces or their logs', () => {
   const stack = memberStack({ ...demo, backups: { carts: cacheOf('serverless', 'carts') } }, west);
   const actions = grantsIn(stack).flatMap(({ holder, actions }) => (holder.startsWith('Backups') ? actions : []));
   const ofNodes = /ReplicationGroup|(Create|Copy|Describe|Delete)Snapshot|DescribeCache|NetworkInterface|firehose/;
@@ -114,7 +114,7 @@ test('serverless caches alone get no permission for nodes, their network interfa
   expect(actions.filter((action) => ofNodes.test(action))).toEqual([]);
 });
 
-test("a serverless cache does not claim another deployment's replication group of the same name, but a node does", () => {
+test("a serverless cache does not claim another deployment's replication group with the same name, but a node does", () => {
   const claimed = claimsAt({ config: everyKind, region: east }).map(({ exportName }) => exportName);
   expect(claimed.filter((name) => /carts|jobs/.test(name)).sort()).toEqual([
     'failover:cluster:jobs-e',

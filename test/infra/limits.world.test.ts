@@ -15,7 +15,7 @@ import { policiesIn, stackOf } from './templates.ts';
 
 const promised = roomFor.datastores;
 
-test('the promised number of datastores fits with every part, within the limits of CloudFormation, IAM and Lambda', () => {
+test('the documented number of datastores fits the CloudFormation, IAM and Lambda limits with every feature enabled', () => {
   // IAM authentication needs the most resources.
   const access = { tls: true, auth: { iam: { user: 'failover' } } };
   const many = manyDatastores(promised, { nameLength: 40, access, hasTakeover: true, gameDays: undefined });
@@ -36,7 +36,7 @@ test('the promised number of datastores fits with every part, within the limits 
   const parts = ['AWS::SQS::Queue', 'AWS::SNS::Topic', 'AWS::CloudWatch::Dashboard'];
   expect(parts.map((type) => west.ofType(type).length)).toEqual([1, 3, 1]);
   expect(west.resources).toHaveProperty([JSON.parse(west.text).Outputs.ReaderPolicyArn.Value.Ref]);
-  // The exports take no more room than a large stack saves in its definition, so a template that was full still fits.
+  // The exports use no more space than a large stack saves in its definition, so a template that was full still fits.
   const written = readFileSync(new URL('../../state-machines/failover.asl.json', import.meta.url), 'utf8');
   const machine = west
     .ofType('AWS::StepFunctions::StateMachine')
@@ -53,9 +53,9 @@ test('the promised number of datastores fits with every part, within the limits 
     expect(stack.ofType('AWS::Lambda::Permission').length).toBeLessThanOrEqual(3);
   }
 
-  // An update from a version with a resource for each policy adds the one in the role, and then deletes the old one.
+  // An update from a version with one resource per policy adds the inline policy first and then deletes the old one.
   const inRoles = policiesIn(west).filter(({ id, role }) => id === role);
-  // That version left up to five resources out of a full stack. Without as many saved, such a stack no longer fits.
+  // That version omitted up to five resources from a full stack. Unless as many are saved, such a stack no longer fits.
   expect(inRoles.length - promised).toBeGreaterThanOrEqual(5);
   for (const { id, inlineName, document } of inRoles) {
     expect(inlineName).not.toContain('DefaultPolicy');
@@ -87,7 +87,7 @@ test.each([
   ],
   ['caches with IAM', { ...onlyCaches, backups: Object.fromEntries(manyCaches) }],
   ['caches with secrets', { ...onlyCaches, backups: withSecrets(manyCaches) }],
-])('with compact, the shared roles hold the promised number of %s, with long names', (_, config) => {
+])('with compact, the shared roles fit the documented number of %s with long names', (_, config) => {
   const stack = memberStack({ ...config, name: 'd'.repeat(12), compact: true }, 'us-west-2');
   expect(Buffer.byteLength(stack.text)).toBeLessThanOrEqual(1_000_000);
   for (const [role, policies] of Map.groupBy(policiesIn(stack), ({ role }) => role)) {
@@ -97,7 +97,7 @@ test.each([
   }
 });
 
-test('eight caches with long names need no managed policy for restore tests, so a stack that was full still fits', () => {
+test('eight caches with long names do not need a managed policy for restore tests, so a stack that was full still fits', () => {
   const caches = Array.from({ length: 8 }, (_, index) => {
     const name = `c${index}`.padEnd(24, 'x');
     const restore = { subnetGroup: `${name}-subnets`, securityGroups: ['sg-0b0b0b0b'], userGroups: [`${name}-users`] };
@@ -114,15 +114,15 @@ test('eight caches with long names need no managed policy for restore tests, so 
   expect([...stacks.values()].flatMap(({ text }) => text.match(/\w+OverflowPolicy\d/g) ?? [])).toEqual([]);
 });
 
-test('the promised number of caches fits, with long names, spares, and all kinds among them', () => {
+test('the documented number of caches fits, with long names, spares and every kind of cache', () => {
   const config = defineConfig({ ...onlyCaches, backups: Object.fromEntries(manyCaches) });
-  // The synthesis itself refuses too many resources and too long policies.
+  // Synthesis itself rejects too many resources and oversized policies.
   const { text } = memberStack(config, 'us-west-2');
   expect(Buffer.byteLength(text)).toBeLessThanOrEqual(1_000_000);
   expect(Object.keys(JSON.parse(text).Outputs).length).toBeLessThanOrEqual(200);
 });
 
-test('plain parameters take no room from many caches, and each function may still write only those of its caches', () => {
+test("plain parameters do not reduce the number of caches that fit, and each function may still only write its own caches' parameters", () => {
   const stackWith = (plainParameters: boolean) => {
     const caches = Array.from({ length: 12 }, (_, index) => [
       `c${index}`.padEnd(24, 'x'),
@@ -149,7 +149,7 @@ test.each([
   },
 );
 
-test('the count of caches refuses only what no stack has room for', () => {
+test('the cache count check only rejects what cannot fit in any stack', () => {
   const [one = 0, two = 0] = [1, 2].map(
     (count) => Object.keys(memberStack(defineConfig(cheapCaches(count)), 'us-east-1').resources).length,
   );
@@ -158,7 +158,7 @@ test('the count of caches refuses only what no stack has room for', () => {
 
 const lengthOf = (document: unknown): number => JSON.stringify(document).length;
 
-test('a policy that is too long for IAM stops the synthesis, and the error says where it is', () => {
+test('a policy that is too long for IAM stops synthesis, and the error gives its location', () => {
   const add = (app: App): void => {
     const stack = new Stack(app, 'Long');
     const role = new Role(stack, 'Role', { assumedBy: new ServicePrincipal('lambda.amazonaws.com') });

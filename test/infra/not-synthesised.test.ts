@@ -20,29 +20,29 @@ const adviceFor = (bytes: number): string | undefined => {
   }
 };
 
-test('a template that CloudFormation would refuse for its size is named, with what to change', () => {
+test('a template that is too large for CloudFormation is reported with what to change', () => {
   expect(adviceFor(1_000_000)).toBeUndefined();
   expect(adviceFor(1_000_001)).toMatch(/^datastores: expected fewer, .* failover-us-west-2 has 1000001$/);
 });
 
-test('a stack that is full of caches blames backups, with the number of those that fit', () => {
+test('a stack that is full of caches blames backups and reports how many fit', () => {
   const error = { name: 'TooManyResourcesInStack', message: 'Number of resources' };
   expect(onTooLarge(error, { ...demo, datastores: {} })).toMatch(/^backups: expected no more than .*\(about 55\)/);
 });
 
-test('a stack that datastores and caches fill together blames both', () => {
+test('a stack that is full of both datastores and caches blames both', () => {
   const error = { name: 'TooManyResourcesInStack', message: 'Number of resources' };
   expect(onTooLarge(error, demo)).toMatch(/^datastores and backups: .*\(about 39 datastores or 55 caches\)/);
 });
 
-test('a full stack blames only what its own Region holds', () => {
+test('a full stack only blames what is in its own Region', () => {
   const error = { name: 'TooManyResourcesInStack', message: "Number of resources in stack 'failover-eu-west-1'" };
   const replicationGroups = { 'eu-west-1': 'catalog', 'eu-central-1': 'catalog' };
   const backups = { catalog: { ...cacheOf(undefined, 'catalog'), replicationGroups } };
   expect(onTooLarge(error, { ...demo, backups })).toMatch(/^backups: expected/);
 });
 
-test('a template that is too large names the tags, which each resource repeats', () => {
+test('an oversized template mentions the tags, which are repeated on every resource', () => {
   const error = { name: 'TemplateTooLarge', message: 'Too large' };
   expect(onTooLarge(error, { ...demo, backups: {}, tags: { team: 'payments' } })).toBe(
     'datastores: expected fewer, shorter names, or fewer tags. Too large',

@@ -8,7 +8,7 @@ const west = stackOf(stacks, 'failover-us-west-2');
 const allowed = grantsIn(west).filter(({ effect }) => effect === 'Allow');
 const everywhere = [...stacks.values()].flatMap((stack) => grantsIn(stack));
 
-/** The resource without partition and account. A resource of the same stack is named by its construct. */
+/** The resource without its partition and account. A resource in the same stack is identified by its construct. */
 const short = (resource: unknown): string =>
   typeof resource === 'string'
     ? resource.replace(/^arn:aws:/, '').replace('111122223333', '')
@@ -42,7 +42,7 @@ const touching = [
 const fencing = ['AssessHealth', 'CheckPromotion', 'HoldOutage', 'SwitchOver', 'VerifyCutover'];
 const telling = ['AskForHelp', 'CloseIncident', 'JudgeGameDay'];
 
-test('each function may call only the changing actions on this list', () => {
+test('each function may only call the mutating actions on this list', () => {
   const isRead = /:(Describe|Get(?!SecretValue)|List)|^(logs|xray|ec2):/;
   const schedules = /EveryMinute$|^$/;
   expect(grantsOf((action, { holder }) => !isRead.test(action) && !schedules.test(holder))).toEqual({
@@ -121,7 +121,7 @@ test('each function may call only the changing actions on this list', () => {
   });
 });
 
-test('changes of the Global Datastore and of the record are allowed only in this Region and for the configured names', () => {
+test('the Global Datastore and the DNS record may only be changed in this Region and for the configured names', () => {
   const conditionsOf = (action: string) =>
     allowed.filter(({ actions }) => actions.includes(action)).map(({ conditions }) => conditions);
   const here = { StringEquals: { 'aws:RequestedRegion': 'us-west-2' } };
@@ -139,7 +139,7 @@ test('changes of the Global Datastore and of the record are allowed only in this
   expect(conditionsOf('route53:ChangeResourceRecordSets')).toEqual([record, record]);
 });
 
-test('one function writes backups, another one deletes them, and one may delete only the cluster of a test', async () => {
+test('one function writes backups, another deletes them, and one may only delete a test cluster', async () => {
   const granted = grantsIn(stackOf(await demoTemplates(), 'failover-us-west-2')).filter(({ actions }) =>
     actions.some((action) => /^(s3|elasticache):(?!Describe|List|Get|Connect)/.test(action)),
   );
@@ -156,7 +156,7 @@ test('one function writes backups, another one deletes them, and one may delete 
     'elasticache:DeleteSnapshot': ['BackupsBackupCloseBackup', 'BackupsBackupWriteManifest'],
     'elasticache:CreateReplicationGroup': ['BackupsRestoreCreateCluster'],
     'elasticache:DeleteReplicationGroup': ['BackupsMeasureBackups'],
-    // `Reconcile` and `UpdateDns` may change only flags, as the list of changing actions shows.
+    // `Reconcile` and `UpdateDns` may only change takeover flags, as the list of mutating actions shows.
     's3:PutObject': [
       'BackupsBackupExportSnapshot',
       'BackupsBackupWriteManifest',
@@ -178,7 +178,7 @@ test('one function writes backups, another one deletes them, and one may delete 
   ]);
 });
 
-test('flags are read and changed only in a bucket of this account', () => {
+test('takeover flags are only read and changed in a bucket in this account', () => {
   const onFlags = allowed.filter(({ resources }) => resources.some((each) => short(each).includes('failover-flags')));
   expect(new Set(onFlags.flatMap(({ actions }) => actions))).toEqual(
     new Set(['s3:GetObject', 's3:ListBucket', 's3:PutObject', 's3:DeleteObject']),
@@ -193,7 +193,7 @@ test("without 'separation' in the policy, no function may separate a cluster", a
   expect(JSON.stringify(granted)).not.toContain('Disassociate');
 });
 
-test('no action has a wildcard, and only reads whose resources we cannot name are allowed on all resources', () => {
+test('no action has a wildcard, and only reads that cannot be scoped are allowed on all resources', () => {
   expect(everywhere.flatMap(({ actions }) => actions).filter((action) => action.includes('*'))).toEqual([]);
   const anywhere = everywhere.filter(({ effect, resources }) => effect === 'Allow' && resources.includes('*'));
   const actions = new Set(anywhere.flatMap((granted) => granted.actions).filter((it) => !/^(xray|ec2|logs):/.test(it)));
@@ -209,7 +209,7 @@ test('no action has a wildcard, and only reads whose resources we cannot name ar
   ]);
 });
 
-test('TouchCache and FenceCache may only write logs, and their code may not use the permissions for network interfaces', () => {
+test('TouchCache and FenceCache may only write logs, and their code may not use the network interface permissions', () => {
   const own = grantsIn(west).filter(({ holder }) => holder === 'TouchCache');
   const may = own.filter(({ effect }) => effect === 'Allow').flatMap(({ actions }) => actions);
   const forLambda = may.filter((action) => action.startsWith('ec2:'));
@@ -229,7 +229,7 @@ test('the witness may only describe the configured clusters', () => {
   );
 });
 
-test('people who may start runs may not approve them, and the reverse', () => {
+test('operators who may start runs may not approve them, and vice versa', () => {
   const machine = 'arn:aws:states:us-west-2:111122223333:stateMachine:failover';
   const parameter = (name: string) => `arn:aws:ssm:us-west-2:111122223333:parameter/failover/*/${name}`;
   const policies = Object.entries(west.resources).flatMap(([id, { Type, Properties }]) =>

@@ -17,7 +17,7 @@ const valuesOf = (type: string, property: string, among = resources) =>
 const asRecord = (list: unknown) =>
   Object.fromEntries((list as { Key: string; Value: string }[]).map(({ Key, Value }) => [Key, Value]));
 
-test('every stack has the tags, and so does every resource of a type that takes tags', () => {
+test('every stack and every taggable resource has the tags', () => {
   for (const stack of stacks) expect(stack.tags.tagValues()).toEqual(tags);
   for (const { Properties } of resources) if (Properties.Tags) expect(asRecord(Properties.Tags)).toEqual(tags);
   const untagged = resources.filter(({ Properties }) => !Properties.Tags && !Properties.HealthCheckTags);
@@ -35,7 +35,7 @@ test('every stack has the tags, and so does every resource of a type that takes 
   ]);
 });
 
-test('a health check keeps its name, and gets the first nine tags, because Route 53 takes ten', () => {
+test('a health check keeps its name and gets the first nine tags, because Route 53 allows ten', () => {
   const first = Object.fromEntries(Object.entries(tags).slice(1, 10));
   expect([...valuesOf('AWS::Route53::HealthCheck', 'HealthCheckTags')].map(asRecord)).toEqual([
     { Name: 'failover-flag-_canary', ...first },
@@ -43,19 +43,19 @@ test('a health check keeps its name, and gets the first nine tags, because Route
   ]);
 });
 
-test('every role has the boundary, and every log the retention', () => {
+test('every role has the permissions boundary, and every log group has the retention period', () => {
   const boundary = 'arn:aws:iam::111122223333:policy/team/Boundary';
   expect(valuesOf('AWS::IAM::Role', 'PermissionsBoundary')).toEqual(new Set([boundary]));
   expect(valuesOf('AWS::Logs::LogGroup', 'RetentionInDays')).toEqual(new Set([14]));
 });
 
-test('without these settings, no role has a boundary, and logs are kept for 90 days', async () => {
+test('without these settings, roles have no boundary and logs are kept for 90 days', async () => {
   const plain = [...(await demoTemplates()).values()].flatMap((stack) => Object.values(stack.resources));
   expect(valuesOf('AWS::IAM::Role', 'PermissionsBoundary', plain)).toEqual(new Set([undefined]));
   expect(valuesOf('AWS::Logs::LogGroup', 'RetentionInDays', plain)).toEqual(new Set([90]));
 });
 
-test('in GovCloud, no tag reaches an event source mapping or a dashboard, also not through the stack', () => {
+test('in GovCloud, event source mappings and dashboards are not tagged, not even through the stack', () => {
   const text = JSON.stringify({ ...config, witness: undefined, backups: undefined });
   const gov = JSON.parse(text.replaceAll('us-east-1', 'us-gov-east-1').replaceAll('us-west-2', 'us-gov-west-1'));
   const made: Stack[] = [];

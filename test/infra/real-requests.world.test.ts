@@ -6,7 +6,7 @@ import { kmsKey, namesWithCapitals, restore } from './configurations.ts';
 import { holdersIn } from './holder.ts';
 import { memberStack } from './synthesised.ts';
 
-/** The synthesised policies, asked as AWS asks them, for a configuration with names as people write them. */
+/** Evaluates the synthesised policies as AWS would, for a configuration with realistic mixed-case names. */
 const { account } = demo;
 const region = 'us-west-2';
 const stack = memberStack(namesWithCapitals, region);
@@ -27,13 +27,13 @@ test('a cluster may be restored without a named parameter group, with capitals i
   expect(verdict).toEqual(allowed);
 });
 
-test('a user with a capital in its name may log in to datastores and to caches', () => {
+test('a user with a capital in its name may authenticate to datastores and caches', () => {
   const resources = [`arn:aws:elasticache:${region}:${account}:user:failover`];
   for (const name of ['ProbeProbe', 'WatchCaches'])
     expect([name, holderOf(name).may({ action: 'elasticache:Connect', resources })]).toEqual([name, true]);
 });
 
-test('a node may be backed up whatever its name is, but only under the name of a backup', () => {
+test('a node with any name may be backed up, but only under a backup name', () => {
   const take = (SnapshotName: string) =>
     holderOf('TakeSnapshot').call('elasticache:CreateSnapshot', {
       SnapshotName,
@@ -43,7 +43,7 @@ test('a node may be backed up whatever its name is, but only under the name of a
   expect(take('mine').verdict.allowed).toBe(false);
 });
 
-test('the snapshot of a backup may be tagged, and no node', () => {
+test("a backup's snapshot may be tagged, but a node may not", () => {
   const mayTag = (resource: string) =>
     holderOf('TakeSnapshot').may({
       action: 'elasticache:AddTagsToResource',
@@ -65,7 +65,7 @@ test('keys may be used only through ElastiCache', () => {
     }
 });
 
-test('the export has what AWS documents, and can neither write nor delete a manifest', () => {
+test('the export has the permissions that AWS documents, and cannot write or delete a manifest', () => {
   const { call } = holderOf('ExportSnapshot');
   const input = { SourceSnapshotName: backup, TargetSnapshotName: backup, TargetBucket: own };
   expect(call('elasticache:CopySnapshot', input).verdict).toEqual(allowed);
@@ -73,7 +73,7 @@ test('the export has what AWS documents, and can neither write nor delete a mani
     expect(call(called, { Bucket: own, Key: `${backup}.json` }).verdict.allowed).toBe(false);
 });
 
-test('only the export and the creation of a cluster may read the data of a backup', () => {
+test("only the export and cluster creation may read a backup's data", () => {
   const roles = ['TakeSnapshot', 'ExportSnapshot', 'WriteManifest', 'PruneBackups', 'MeasureBackups', 'OpenRestore'];
   const mayRead = (name: string) =>
     [own, copies].some(
@@ -82,7 +82,7 @@ test('only the export and the creation of a cluster may read the data of a backu
   expect([...roles, 'CreateCluster', 'PeopleReader'].filter(mayRead)).toEqual(['ExportSnapshot', 'CreateCluster']);
 });
 
-test('backups are neither copied to a bucket of another account, nor taken from one', () => {
+test("backups cannot be copied to or read from another account's bucket", () => {
   const asked = [
     ['BucketReplication', 's3:ReplicateObject', `failover-copies-${account}-us-east-1/${backup}.json`],
     ['OpenRestore', 's3:GetObject', `${copies}/${backup}.json`],
@@ -98,7 +98,7 @@ test('backups are neither copied to a bucket of another account, nor taken from 
   }
 });
 
-test('readers may make the calls of gdf status, history and report', () => {
+test('readers may make the calls for gdf status, history and report', () => {
   const Name = '/failover/sessions/endpoint';
   const executionArn = `arn:aws:states:${region}:${account}:execution:restore:one`;
   const calls: Readonly<Record<`${ServiceId}:${string}`, object>> = {
@@ -125,7 +125,7 @@ test('readers may make the calls of gdf status, history and report', () => {
 /** The statements that SECURITY.md tells you to attach to your engineers' roles. */
 const denials = JSON.parse(/```json\n([^`]*"Deny"[^`]*)```/.exec(pageOf('SECURITY.md').text)?.[1] ?? '');
 
-test("the manual's denials keep the data of a backup even from an administrator, and leave readers its manifest", () => {
+test("the manual's Deny statements protect backup data even from an administrator, but let readers read the manifest", () => {
   const administrator = holderOf('nobody', denials, { Statement: [{ Effect: 'Allow', Action: '*', Resource: '*' }] });
   const reader = holderOf('PeopleReader', denials);
   for (const Bucket of [own, copies]) {
@@ -134,7 +134,7 @@ test("the manual's denials keep the data of a backup even from an administrator,
   }
 });
 
-test("the manual's denials leave operators all but the state machine restore, and no function but Reconcile", () => {
+test("under the manual's Deny statements, operators can start every state machine except restore, and invoke only Reconcile", () => {
   const { call } = holderOf('PeopleOperator', denials, {
     Statement: [{ Effect: 'Allow', Action: 'lambda:InvokeFunction', Resource: '*' }],
   });
@@ -155,7 +155,7 @@ test('with the economy profile, alarms evaluate whole minutes', () => {
   expect(new Set(periods)).toEqual(new Set([60]));
 });
 
-test('readers may ask for the runs of a state machine that the Region does not have', () => {
+test('readers may list the runs of a state machine that does not exist in the Region', () => {
   const [, policy] = Object.entries(home.resources).find(([id]) => id.includes('PeopleReader')) ?? [];
   expect(JSON.stringify(policy)).toMatch(/stateMachine:game-day.*stateMachine:restore/);
 });

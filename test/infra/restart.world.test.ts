@@ -14,12 +14,12 @@ const listing = defineConfig({
   datastores: { sessions: { ...demo.datastores.sessions, ecsServices } },
 } as never);
 
-test('without ecsServices, a stack has nothing of the restart', async () => {
+test('without ecsServices, a stack has no restart resources', async () => {
   const { text } = stackOf(await demoTemplates(), 'failover-us-west-2');
   expect(text).not.toMatch(/"ecs:|failover-Restart|aws\.ssm|\/cluster-id|CopiesToWrite|AwaitServicesRole/);
 });
 
-test("a change of a host starts Restart, by a rule that takes none of the bus's 30 places for wildcards", () => {
+test("a host change starts Restart through a rule that does not use any of the bus's 30 wildcard rules", () => {
   const rules = memberStack(listing, 'us-west-2').ofType('AWS::Events::Rule');
   const patterns = rules.map(({ Properties }) => Properties.EventPattern);
   expect(JSON.stringify(patterns)).not.toContain('wildcard');
@@ -31,7 +31,7 @@ test("a change of a host starts Restart, by a rule that takes none of the bus's 
   );
 });
 
-test('only Restart may change a service, and only the listed one in its own Region', () => {
+test('only Restart may update a service, and only the listed service in its own Region', () => {
   const updatesIn = (region: string) =>
     grantsIn(memberStack(listing, region))
       .filter(({ actions }) => actions.includes('ecs:UpdateService'))
@@ -42,7 +42,7 @@ test('only Restart may change a service, and only the listed one in its own Regi
   expect(updatesIn('us-east-1')).toEqual([]);
 });
 
-test('Restart may read and write only its own note, because the other items of the journal can cause a promotion', () => {
+test('Restart may only read and write its own journal item, because the other items can cause a promotion', () => {
   const { call } = holdersIn(memberStack(listing, 'us-west-2'), 'us-west-2')('RestartRole');
   const allowed = (key: object) =>
     (['GetItem', 'UpdateItem', 'PutItem'] as const).filter((action) => {
@@ -53,7 +53,7 @@ test('Restart may read and write only its own note, because the other items of t
   expect(allowed({ datastore: 'sessions', item: 'incident' })).toEqual([]);
 });
 
-test('services whose names outgrow the role of Restart are blamed, in one line that names the role', () => {
+test('services whose names are too long for the Restart role produce a one-line error that identifies the role', () => {
   const long = Array.from({ length: 100 }, (_, index) => ({
     cluster: 'c'.repeat(255),
     service: `s${index}`.padEnd(255, 'x'),

@@ -20,10 +20,10 @@ const receiveAlarm = {
   'Fn::GetAtt': [idOf('AWS::Lambda::Function', (it) => JSON.stringify(it).includes('"ReceiveAlarm"')), 'Arn'],
 };
 
-test('no stack depends on another one or on a custom resource, and none owns an endpoint or a record', () => {
+test('no stack depends on another stack or a custom resource, or owns an endpoint or DNS record', () => {
   for (const { resources, text } of stacks.values()) {
     const types = Object.values(resources).map(({ Type }) => Type);
-    // Endpoints and records must not be resources, because an update of the stack would reset them.
+    // Endpoints and DNS records must not be resources, because a stack update would reset them.
     expect(types.filter((type) => /^(Custom::|AWS::(CloudFormation|SSM|Route53|ElastiCache)::)/.test(type))).toEqual(
       [],
     );
@@ -31,7 +31,7 @@ test('no stack depends on another one or on a custom resource, and none owns an 
   }
 });
 
-test('each task state has its function, whose timeout is shorter than that of the state', () => {
+test("each task state has a function whose timeout is shorter than the state's", () => {
   const [machine] = west.ofType('AWS::StepFunctions::StateMachine');
   const runner = grantsIn(west).find(({ sid }) => sid === 'RunTasks');
   for (const { name, state } of tasks) {
@@ -41,13 +41,13 @@ test('each task state has its function, whose timeout is shorter than that of th
     expect(runner?.resources).toContainEqual(arn);
     const timeout = Number(functionsIn(west).get(name)?.Timeout);
     expect(timeout).toBeLessThan(Number(state.TimeoutSeconds ?? Number.POSITIVE_INFINITY));
-    // The function needs time for its slowest call: 20 s for the promotion after the evidence is read again, otherwise
-    // 6 s for `TouchCache` after a read or two.
+    // The function needs time for its slowest call: 20 s for the promotion after re-reading the evidence, and otherwise
+    // 6 s for `TouchCache` after one or two reads.
     expect(timeout).toBeGreaterThan(name === 'PromoteRegion' ? 20 + 15 : 15);
   }
 });
 
-test('the state machine may invoke exactly these functions, and logs no data, because it would include tokens', () => {
+test('the state machine may invoke exactly these functions, and does not log execution data, which would include tokens', () => {
   const [machine] = west.ofType('AWS::StepFunctions::StateMachine');
   expect(grantsIn(west).find(({ sid }) => sid === 'RunTasks')?.resources).toHaveLength(tasks.length);
   expect(JSON.parse(String(machine?.Properties.DefinitionString))).toEqual(
@@ -60,7 +60,7 @@ test('the state machine may invoke exactly these functions, and logs no data, be
   });
 });
 
-test('every function runs on arm64 with Node 24, and ignores endpoint URLs in its environment', () => {
+test('every function runs on arm64 with Node 24 and ignores endpoint URLs in its environment', () => {
   for (const [name, properties] of [...stacks.values()].flatMap((stack) => [...functionsIn(stack)]))
     expect([name, properties]).toMatchObject([
       name,
@@ -80,11 +80,11 @@ test('TouchCache runs in the configured network', () => {
   expect(functionsIn(west).get('Probe')).not.toHaveProperty('VpcConfig');
 });
 
-test('Probe and Reconcile run every minute, and a missed run is not repeated', () => {
+test('Probe and Reconcile run every minute, and a missed run is not retried', () => {
   const schedules = west
     .ofType('AWS::Scheduler::Schedule')
     .filter(({ Properties }) => Properties.ScheduleExpression === 'rate(1 minute)');
-  // The third schedule is for the caches that are backed up.
+  // The third schedule is for the backed-up caches.
   expect(schedules).toHaveLength(3);
   for (const { Properties } of schedules)
     expect(Properties).toMatchObject({
@@ -92,17 +92,17 @@ test('Probe and Reconcile run every minute, and a missed run is not repeated', (
     });
 });
 
-test('the first backup, which starts with its schedule, waits for its permission and for the function that counts the keys', () => {
+test('the first backup, which starts when its schedule is created, waits for its permission and for the function that counts keys', () => {
   const schedules = west.ofType('AWS::Scheduler::Schedule');
   const backup = schedules.find(({ Properties }) => Properties.Description === 'Backs catalog up.');
   const touchCache = idOf('AWS::Lambda::Function', ({ FunctionName }) => FunctionName === names.touchCache('catalog'));
   expect(backup?.DependsOn).toContain(touchCache);
   expect(backup?.DependsOn).toContainEqual(expect.stringContaining('SchedulesRoleDefaultPolicy'));
-  // The id that it would have for a datastore. So CloudFormation keeps the function when the cache gets a standby.
+  // The same id as for a datastore, so that CloudFormation keeps the function when the cache gets a standby.
   expect(touchCache).toMatch(/^FailoverTouchCachecatalog/);
 });
 
-test('CloudWatch may publish to the topic only for alarms of this product in this account', () => {
+test("CloudWatch may only publish to the topic for this product's alarms in this account", () => {
   const [policy] = west.ofType('AWS::SNS::TopicPolicy');
   expect(policy?.Properties).toMatchObject({
     PolicyDocument: {
@@ -123,7 +123,7 @@ test('CloudWatch may publish to the topic only for alarms of this product in thi
   expect(west.ofType('AWS::SNS::Subscription').map(({ Properties }) => Properties.Endpoint)).toEqual(config.pageTo);
 });
 
-test('the alarm for a lost primary starts the workflow, and the alarm for broken replication only pages people', () => {
+test('the lost primary alarm starts the workflow, and the broken replication alarm only sends a page', () => {
   const noData = 'ALARM("failover-sessions-data-arriving")';
   const reachable = 'OK("failover-sessions-primary-reachable")';
   expect(alarm(names.primaryDownAlarm('sessions'))).toMatchObject({
@@ -134,11 +134,11 @@ test('the alarm for a lost primary starts the workflow, and the alarm for broken
     AlarmRule: `${noData} AND ${reachable}`,
     AlarmActions: [topic],
   });
-  // This alarm alone pages nobody, because it also changes its state when people promote a Region.
+  // This alarm does not page on its own, because it also changes state when an operator promotes a Region.
   expect(alarm(names.dataArrivingAlarm('sessions'))).not.toHaveProperty('AlarmActions');
 });
 
-test('only the alarm for a lost primary in this account may invoke ReceiveAlarm, which is tried three times within an hour', () => {
+test("only this account's lost primary alarm may invoke ReceiveAlarm, which is tried three times within an hour", () => {
   expect(west.ofType('AWS::Lambda::Permission').map(({ Properties }) => Properties)).toEqual([
     {
       Action: 'lambda:InvokeFunction',
@@ -167,7 +167,7 @@ test.each([
   ['game-days-aborted', 'AWS/States', 'ExecutionsAborted'],
   ['reconcile-failing', 'AWS/Lambda', 'Errors'],
   ['alarms-dropped', 'AWS/Lambda', 'AsyncEventsDropped'],
-] as const)('the alarm %s pages people on %s %s, and links to the runbook', (trouble, Namespace, MetricName) => {
+] as const)('the %s alarm pages on %s %s and links to the runbook', (trouble, Namespace, MetricName) => {
   expect(alarm(namesIn(unnamedDeployment).operationAlarm(trouble))).toMatchObject({
     Namespace,
     MetricName,
@@ -178,12 +178,12 @@ test.each([
   });
 });
 
-test('each alarm links to a section of the runbook, and each such section belongs to an alarm', () => {
+test('each alarm links to a runbook section, and each such section belongs to an alarm', () => {
   const alarms = [...west.ofType('AWS::CloudWatch::Alarm'), ...west.ofType('AWS::CloudWatch::CompositeAlarm')];
   const linked = alarms.map(({ Properties }) => /runbook\.md#([\w-]+)$/.exec(String(Properties.AlarmDescription))?.[1]);
   const runbook = pageOf('docs/runbook.md');
   const [, prose = ''] = /^## Alarms$(.*?)^## /ms.exec(runbook.prose) ?? [];
-  // The demo has no pager, no chat and no ECS services.
+  // The demo has no pager, chat or ECS services.
   const optional = [
     'backups-unmeasured',
     'backups-unreported',
@@ -213,7 +213,7 @@ test('the journal table is protected against deletion', () => {
 });
 
 test.each([names.backupAgeAlarm('catalog'), namesIn(unnamedDeployment).operationAlarm('caches-unwatched')])(
-  'the alarm %s pages nobody before the first data, and pages people if data stops',
+  'the %s alarm does not page before its first data, but pages if the data stops',
   (name) => {
     const pages = { AlarmActions: [topic], InsufficientDataActions: [topic] };
     expect(alarm(name)).toMatchObject({ TreatMissingData: 'missing', ...pages });
@@ -222,8 +222,8 @@ test.each([names.backupAgeAlarm('catalog'), namesIn(unnamedDeployment).operation
 
 const takeover = templateIn((await freshAssembly()).directory, 'failover-takeover-us-west-2');
 
-// A new inverted check is unhealthy at first, so a replacement would lead all clients to the refuge.
-test('nothing changes that would replace the health check of a flag', () => {
+// A new inverted check starts out unhealthy, so a replacement would send all clients to the takeover Region.
+test("nothing changes that would replace a takeover flag's health check", () => {
   expect(takeover.resources.TakeoverChecksessionsB71D8C6A).toMatchObject({
     Properties: {
       HealthCheckConfig: {
@@ -238,7 +238,7 @@ test('nothing changes that would replace the health check of a flag', () => {
   expect(takeover.text).not.toMatch(/MeasureLatency|Disabled/);
 });
 
-test("the names of a takeover, their checks and the bucket stay when their stack is deleted; the bucket's policy goes", () => {
+test('deleting the stack retains the takeover names, their health checks and the bucket, but not the bucket policy', () => {
   const retained = Object.values(takeover.resources).filter((it) => Object(it).DeletionPolicy?.startsWith('Retain'));
   expect(retained.map(({ Type }) => Type).toSorted()).toEqual([
     'AWS::Route53::HealthCheck',
@@ -247,14 +247,14 @@ test("the names of a takeover, their checks and the bucket stay when their stack
   ]);
 });
 
-test("the canary's name is created last, because a stack cannot roll back once the canary is in its bucket", () => {
+test("the canary's DNS name is created last, because a stack cannot roll back once the canary is in its bucket", () => {
   const last = Object.keys(takeover.resources).filter((id) => id.startsWith('TakeoverCanary'));
   const check = last.find((id) => id.includes('CanaryCheck')) ?? '';
   const others = Object.keys(takeover.resources).filter((id) => !last.includes(id) && !id.includes('Check'));
   expect(takeover.resources[check]?.DependsOn?.toSorted()).toEqual(others.toSorted());
 });
 
-test('only UpdateDns and Reconcile of the refuge may raise a flag', () => {
+test('only UpdateDns and Reconcile in the takeover Region may raise a flag', () => {
   const raising = (stack: typeof west) => grantsIn(stack).filter(({ sid }) => sid === 'RaiseFlags');
   expect(
     raising(west)
@@ -264,7 +264,7 @@ test('only UpdateDns and Reconcile of the refuge may raise a flag', () => {
   expect(stackOf(stacks, 'failover-us-east-1').text).not.toContain('failover-flags');
 });
 
-test('the bucket of the copies lets ElastiCache read them, and lets nobody change them', async () => {
+test('the bucket for backup copies lets ElastiCache read them and does not let anyone change them', async () => {
   const { directory } = await freshAssembly();
   const [policy] = templateIn(directory, 'failover-copies-us-west-2').ofType('AWS::S3::BucketPolicy');
   const { Statement } = Object(policy?.Properties.PolicyDocument);
@@ -273,7 +273,7 @@ test('the bucket of the copies lets ElastiCache read them, and lets nobody chang
   ]);
 });
 
-test('a backup that is deleted in one Region stays in the other one', () => {
+test('a backup that is deleted in one Region is kept in the other', () => {
   const buckets = stackOf(stacks, 'failover-us-east-1').ofType('AWS::S3::Bucket');
   expect(buckets.flatMap(({ Properties }) => Properties.ReplicationConfiguration ?? [])).toMatchObject([
     { Rules: [{ DeleteMarkerReplication: { Status: 'Disabled' } }] },

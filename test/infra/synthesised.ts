@@ -6,7 +6,10 @@ import type { Config } from '../../functions/contract/config.ts';
 import { addFailoverStacks, GlobalDatastoreFailover } from '../../infra/index.ts';
 import { type Synthesised, stackOf, view } from './templates.ts';
 
-/** The templates of an app by stack name, as `cdk synth` writes them but without the bundles, which take seconds. */
+/**
+ * Returns an app's templates by stack name, as `cdk synth` writes them but without the bundles, which take seconds to
+ * build.
+ */
 export const templatesOf = (
   add: (app: App) => unknown,
   { validate = false } = {},
@@ -27,11 +30,11 @@ export const templatesOf = (
   }
 };
 
-/** All stacks of a configuration. */
+/** Synthesises all stacks in a configuration. */
 export const synthesise = (config: Config): ReadonlyMap<string, Synthesised> =>
   templatesOf((app) => addFailoverStacks(app, config));
 
-/** Only the stack of one member Region. */
+/** Synthesises only one member Region's stack. */
 export const memberStack = (config: Config, region: string): Synthesised => {
   const env = { account: config.account, region };
   const add = (app: App) => new GlobalDatastoreFailover(new Stack(app, 'Member', { env }), 'Failover', { config });

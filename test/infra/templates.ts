@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { freshAssembly } from '../../sandbox/world/assembly.ts';
 
-/** A resource of a template. `at` reads its properties by path. */
+/** A resource in a template. `at` reads its properties by path. */
 interface Resource {
   readonly Type: string;
   readonly Properties: Readonly<Record<string, unknown>>;
@@ -17,7 +17,7 @@ export interface Synthesised {
   readonly text: string;
 }
 
-/** The templates of the demo, by stack name. Jest's global set-up has synthesised them. */
+/** The demo's templates by stack name, as synthesised by Jest's global setup. */
 export const demoTemplates = async (): Promise<ReadonlyMap<string, Synthesised>> => {
   const { directory } = await freshAssembly();
   return new Map(
@@ -42,7 +42,7 @@ export const view = (text: string): Synthesised => {
   return { resources, ofType: (type) => Object.values(resources).filter(({ Type }) => Type === type), text };
 };
 
-/** One statement of a role, and the function (or state machine, or schedule) that acts with it. */
+/** One statement in a role, and the function (or state machine, or schedule) that uses the role. */
 export interface Granted {
   readonly holder: string;
   readonly sid: string | undefined;
@@ -60,7 +60,7 @@ interface Statement {
   readonly Condition?: Record<string, Record<string, unknown>>;
 }
 
-/** A policy, and the logical id of the resource that holds it. */
+/** A policy and the logical id of the resource that contains it. */
 interface Policy {
   readonly id: string;
   /** The logical id of its role, if it has one. */
@@ -70,7 +70,7 @@ interface Policy {
   readonly document: { readonly Statement: readonly Statement[] };
 }
 
-/** The policies that are resources, and those within roles. */
+/** Lists both standalone policy resources and the inline policies in roles. */
 export const policiesIn = ({ resources }: Synthesised): readonly Policy[] =>
   Object.entries(resources).flatMap(([id, { Type, Properties }]) => {
     const isRole = Type === 'AWS::IAM::Role';
@@ -88,7 +88,7 @@ export const policiesIn = ({ resources }: Synthesised): readonly Policy[] =>
     }));
   });
 
-/** Every statement of every role, under the construct's name: `PromoteRegion`, `TouchCache`, … */
+/** Lists every statement in every role under its construct name: `PromoteRegion`, `TouchCache`, … */
 export const grantsIn = (stack: Synthesised): readonly Granted[] =>
   policiesIn(stack).flatMap(({ role, document }) => {
     if (!role) return [];
@@ -111,7 +111,7 @@ const holderOf = (role: string): string =>
       '',
     );
 
-/** The properties of each function by its construct's name. */
+/** Returns each function's properties by construct name. */
 export const functionsIn = (stack: Synthesised): ReadonlyMap<string, Readonly<Record<string, unknown>>> =>
   new Map(
     stack.ofType('AWS::Lambda::Function').map(({ Properties }) => {

@@ -7,10 +7,10 @@ import { everyKind, everyOption, everyPart, namesWithCapitals } from './configur
 import { iamFaultsIn } from './iam-reference.ts';
 import { templatesOf } from './synthesised.ts';
 
-/** Only this file validates, because the CDK's validator takes seconds to start in each process. */
+/** This is the only file that validates, because the CDK's validator takes seconds to start in each process. */
 describe.each([
   ['the demo', demo],
-  ['every option of a datastore', everyOption],
+  ['every datastore option', everyOption],
   ['IAM authentication and a key', namesWithCapitals],
   ['each kind of cache', everyKind],
   ['compact', { ...everyPart, backups: everyKind.backups, compact: true }],
@@ -25,11 +25,11 @@ describe.each([
     return [...synthesised.values()];
   };
 
-  test('CloudFormation would take the stacks, and each finding of cdk-nag is acknowledged', () => {
+  test('CloudFormation would accept the stacks, and every cdk-nag finding is acknowledged', () => {
     expect(stacks).not.toThrow();
   });
 
-  test("each IAM statement has only actions, resources and condition keys that fit by AWS's reference", async () => {
+  test("each IAM statement's actions, resources and condition keys are consistent with AWS's reference", async () => {
     expect((await Promise.all(stacks().map(iamFaultsIn))).flat()).toEqual([]);
   });
 });

@@ -5,7 +5,7 @@ import { pageOf } from '../docs/markdown.ts';
 import { synthesise } from './synthesised.ts';
 import { type Synthesised, stackOf } from './templates.ts';
 
-/** One datastore with the settings of `gdf init` that change the resources, and one address to page. */
+/** One datastore with the `gdf init` settings that affect resources, and one email address to page. */
 const { globalReplicationGroupId, replicationGroups, access, network, preference } = Object(demo.datastores.sessions);
 const sessions = { globalReplicationGroupId, replicationGroups, access, network, preference, dns: 'none' as const };
 const stacks = synthesise(
@@ -22,7 +22,7 @@ const columns = [/./, /Lambda::Function$/, /IAM::Role$/, /Alarm$/];
 const countsOf = (...some: Synthesised[]) =>
   columns.map((type) => some.flatMap((it) => Object.values(it.resources)).filter(({ Type }) => type.test(Type)).length);
 
-test('the table "What gets deployed" of docs/deploy.md has the numbers of the templates', () => {
+test('the "What gets deployed" table in docs/deploy.md matches the templates', () => {
   const [, section = ''] = /^## What gets deployed$(.*?)^## /ms.exec(pageOf('docs/deploy.md').text) ?? [];
   const rows = [...section.matchAll(/^\| (.+?)((?: \| \d+)+) \|$/gm)];
   expect(rows.map(([, name, cells = '']) => [name, cells.split(' | ').slice(1).map(Number)])).toEqual([
@@ -33,7 +33,7 @@ test('the table "What gets deployed" of docs/deploy.md has the numbers of the te
   ]);
 });
 
-test('only TouchCache and FenceCache run in a VPC, as "The network" of docs/deploy.md says', () => {
+test('only TouchCache and FenceCache run in a VPC, as "The network" in docs/deploy.md states', () => {
   const inVpc = stackOf(stacks, 'failover-us-west-2')
     .ofType('AWS::Lambda::Function')
     .flatMap(({ Properties }) => (Properties.VpcConfig ? [Properties.FunctionName] : []));

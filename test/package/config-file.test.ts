@@ -6,7 +6,7 @@ import { readConfig } from '../../cli/config.ts';
 import config from '../../failover.config.ts';
 
 const folders = mkdtempSync(path.join(tmpdir(), 'failover-config-'));
-/** Node warns of a file that it cannot load. gdf prints no warnings either. */
+/** Node warns about a file that it cannot load. gdf suppresses those warnings too. */
 const printers = process.listeners('warning');
 process.removeAllListeners('warning');
 afterAll(() => {
@@ -14,7 +14,7 @@ afterAll(() => {
   for (const print of printers) process.on('warning', print);
 });
 
-/** What gdf makes of a folder with these files. */
+/** Returns the result of loading a folder with these files. */
 const read = async (files: Readonly<Record<string, string | Buffer>>, named?: string): Promise<string> => {
   const cwd = mkdtempSync(path.join(folders, 'app-'));
   for (const [name, content] of Object.entries(files)) writeFileSync(path.join(cwd, name), content);
@@ -33,7 +33,7 @@ test.each([
   ['JSON from Notepad', { 'failover.config.json': fromWindows }],
   ['JSON from PowerShell', { 'failover.config.json': Buffer.from(fromWindows, 'utf16le') }],
   [
-    'TypeScript as in an app of cdk init',
+    'TypeScript as in a cdk init app',
     {
       'package.json': '{"type": "commonjs"}',
       'ours.ts': `export const ours: object = ${json};`,
@@ -57,11 +57,11 @@ test.each([
   ['deep.json', '['.repeat(100_000), /^.* cannot be used: its brackets are nested too deeply, .*$/],
   ['large.ts', ' '.repeat(2_000_001), /^.*large\.ts: expected a configuration of at most 2 MB, got 2000001 bytes$/],
   ['a.yaml', 'account: 1', /^.*a\.yaml: expected a TypeScript, JavaScript or JSON file, .*$/],
-])('a mistake in %s gets one line that names its place', async (name, text, line) => {
+])('an error in %s produces one line with its location', async (name, text, line) => {
   expect(await read({ [name]: text }, name)).toMatch(line);
 });
 
-/** What gdf reads from a file, and what it writes to standard error meanwhile. */
+/** Returns what gdf reads from a file and what it writes to standard error. */
 const readAndWarned = async (name: string, text: string) => {
   const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
   try {
@@ -77,7 +77,7 @@ test.each([
   ['a.json', repeating],
   ['a.mjs', `export default ${repeating.replace('"policy"', 'policy')};`],
   ['a.ts', `export default (${repeating.replace('"policy"', "'policy'")}) satisfies object;`],
-])('a key that %s has twice gets a warning, and the last one counts', async (name, text) => {
+])('a duplicate key in %s produces a warning, and the last value wins', async (name, text) => {
   const lines = text.split('\n').flatMap((line, index) => (line.includes('policy') ? index + 1 : []));
   const warning = `${name}: datastores.sessions.policy appears twice, first on line ${lines[0]} and last on line ${lines[1]}.`;
   expect(await readAndWarned(name, text)).toEqual({

@@ -32,11 +32,11 @@ test.each<[string, StackProps['env'], RegExp]>([
     undefined,
     /create the stack with env: \{ account: '111122223333', region: 'us-east-1' \}$/,
   ],
-])('the construct refuses a stack in %s, and says what to do', (_, env, line) => {
+])('the construct rejects a stack in %s and explains what to do', (_, env, line) => {
   expect(() => failoverIn(newApp(), env)).toThrow(line);
 });
 
-test('a second construct in the same account and Region is refused', () => {
+test('a second construct in the same account and Region is rejected', () => {
   const app = newApp();
   failoverIn(app, { account, region });
   expect(() => failoverIn(app, { account, region }, 'Yours')).toThrow(
@@ -44,7 +44,7 @@ test('a second construct in the same account and Region is refused', () => {
   );
 });
 
-/** The demo, with the networks that the construct is given. */
+/** The demo, with the networks that are passed to the construct. */
 const config = defineConfig({
   ...demo,
   datastores: Object.fromEntries(
@@ -55,7 +55,7 @@ const config = defineConfig({
   ),
 });
 
-test('the construct accepts a VPC and encrypted topics of the app, and adds the pager and the dashboard', async () => {
+test("the construct accepts the app's VPC and encrypted topics, and adds the pager and the dashboard", async () => {
   const stack = newStack();
   const vpc = new Vpc(stack, 'Vpc');
   const caches = new SecurityGroup(stack, 'Caches', { vpc });
@@ -99,14 +99,14 @@ test('the construct accepts a VPC and encrypted topics of the app, and adds the 
   ])
     expect(dashboard).toContain(part);
   template.resourceCountIs('AWS::SNS::Topic', 3);
-  // Alarms and functions need the key of the topic. Without it they could page nobody.
+  // Alarms and functions need the topic's key to send pages.
   expect(JSON.stringify(template.findResources('AWS::KMS::Key'))).toContain('cloudwatch.amazonaws.com');
   expect(JSON.stringify(template.findResources('AWS::IAM::Policy'))).toContain('EncryptPages');
   expect(await iamFaultsIn({ resources: template.toJSON().Resources })).toEqual([]);
 });
 
 test.each([
-  ['without a policy still takes what the account publishes', undefined, ['AlarmsPage', 'AccountPublishes']],
+  ['without a policy still accepts what the account publishes', undefined, ['AlarmsPage', 'AccountPublishes']],
   ['with a policy gets no other access', true, ['AllowPublishThroughSSLOnly', 'AlarmsPage']],
 ])("the app's own topic %s", (_, enforceSSL, statements) => {
   const stack = newStack();
@@ -128,7 +128,7 @@ const rulesPage = (topic: Topic) =>
   new TopicPolicy(topic.stack, 'Who', { topics: [topic] }).document.addStatements(rulesMayPublish(topic));
 
 test.each(['before', 'after'])(
-  "a TopicPolicy that the app defines %s the construct stays its topic's only one",
+  "a TopicPolicy that the app defines %s the construct remains the topic's only policy",
   (when) => {
     const stack = newStack();
     const topic = new Topic(stack, 'Pager');
@@ -139,7 +139,7 @@ test.each(['before', 'after'])(
   },
 );
 
-test('the app finds the policy of its topic right after the construct, and can add to it', () => {
+test("the app can find its topic's policy right after creating the construct, and add to it", () => {
   const stack = newStack();
   const topic = new Topic(stack, 'Pager');
   pagingTopics(stack, { config, region }, { topic });
@@ -147,7 +147,7 @@ test('the app finds the policy of its topic right after the construct, and can a
   expect(sidsIn(stack)).toEqual([['AlarmsPage', 'RulesPage', 'AccountPublishes']]);
 });
 
-test('the policy of another topic with the same logical id is left alone', () => {
+test("another topic's policy with the same logical id is left alone", () => {
   const app = newApp();
   const [mine, other] = [newStack(app), newStack(app, 'Other')];
   rulesPage(new Topic(other, 'Pager'));
@@ -155,7 +155,7 @@ test('the policy of another topic with the same logical id is left alone', () =>
   expect([mine, other].map(sidsIn)).toEqual([[['AlarmsPage', 'AccountPublishes']], [['RulesPage']]]);
 });
 
-test('a policy to which nothing can be added stays, and a warning says what it must allow', () => {
+test('a policy that cannot be extended is left unchanged, and a warning explains what it must allow', () => {
   const stack = newStack();
   const topic = new Topic(stack, 'Pager');
   new CfnTopicPolicy(stack, 'Raw', { topics: [topic.topicArn], policyDocument: { Statement: [{ Sid: 'Mine' }] } });
@@ -167,7 +167,7 @@ test('a policy to which nothing can be added stays, and a warning says what it m
 test.each([
   [`arn:aws:sns:us-west-2:${account}:pager`, /^Mine: topic: expected a topic in us-east-1, .* got one in us-west-2$/],
   [`arn:aws:sns:${region}:${account}:pager.fifo`, /^Mine: topic: expected a standard topic/],
-])('a topic through which no page would arrive is refused: %s', (arn, line) => {
+])('a topic that could not deliver pages is rejected: %s', (arn, line) => {
   const stack = newStack();
   expect(() => pagingTopics(stack, { config, region }, { topic: Topic.fromTopicArn(stack, 'Pager', arn) })).toThrow(
     line,
@@ -196,7 +196,7 @@ test.each<[string, (stack: Stack) => object]>([
   ],
   ['network.<a key>', () => ({ network: { [Fn.ref('AWS::Region')]: {} } })],
   ['plainParameters', () => ({ plainParameters: Fn.conditionIf('IsOld', true, false) })],
-])('a token of the CDK is refused with its path, also if it is added after defineConfig: %s', (path, change) => {
+])('a CDK token is rejected with its path, even if it is added after defineConfig: %s', (path, change) => {
   const stack = newStack();
   const datastores = Object.entries(demo.datastores).map(([name, each]) => [name, { ...each, ...change(stack) }]);
   const changed = { ...demo, datastores: Object.fromEntries(datastores) };
@@ -208,7 +208,7 @@ test.each<[string, (stack: Stack) => object]>([
 test.each([
   ['us-east-1', 1],
   ['cn-north-1', 0],
-])('X-Ray traces functions only where Lambda has it: %s', (region, traced) => {
+])('X-Ray tracing is only enabled where Lambda supports it: %s', (region, traced) => {
   const stack = new Stack(newApp(), 'Mine');
   new TaskFunction(stack, 'OpenIncident', { config: { ...config, regions: [region] } });
   Template.fromStack(stack).resourcePropertiesCountIs(
@@ -218,14 +218,14 @@ test.each([
   );
 });
 
-test('the error for a datastore without a network names its place in the configuration', () => {
+test('the error for a datastore without a network gives its path in the configuration', () => {
   const stack = newStack();
   expect(() => new GlobalDatastoreFailover(stack, 'Failover', { config })).toThrow(
     /^datastores\.sessions\.network\.us-east-1: expected vpc, subnets and securityGroups/,
   );
 });
 
-test('one topic cannot get the pages in two forms', () => {
+test('one topic cannot receive pages in two formats', () => {
   const stack = newStack();
   const topic = new Topic(stack, 'Pager');
   expect(() => pagingTopics(stack, { config, region }, { topic, pagerTopic: topic })).toThrow(

@@ -20,8 +20,8 @@ import { eventually } from '../support/eventually.ts';
 import { checkCode, code, commands, restorePath, url } from './readme-path.ts';
 import { app, install, removeApp, run, start, write } from './user-app.ts';
 
-// The numbered tests walk the README's path with the README's own commands, and each builds on the one before. The
-// other tests stand where the path waits.
+// The numbered tests follow the README with its own commands, and each builds on the previous one. The other tests are
+// placed where that sequence has to wait.
 
 beforeAll(() => install((tarball) => commands.install.replace('<git URL or tarball>', tarball)));
 afterAll(() => {
@@ -32,7 +32,7 @@ afterAll(() => {
 const read = (name: string): string => readFileSync(path.join(app, name), 'utf8');
 const gdf = path.join(app, 'node_modules/.bin/gdf');
 
-/** Another test may use the usual port. */
+/** Another test may be using the default port. */
 const port = String(await freePort());
 const onPort = { env: { GDF_PORT: port } };
 
@@ -42,7 +42,7 @@ const inAccount = {
   env: { AWS_ENDPOINT_URL: `http://127.0.0.1:${port}`, AWS_ACCESS_KEY_ID: 'user', AWS_SECRET_ACCESS_KEY: 'sandbox' },
 };
 
-test('in a folder without a configuration, the sandbox plays the demo and prints its addresses', async () => {
+test('in a folder without a configuration, the sandbox simulates the demo and prints its addresses', async () => {
   account = start(`${gdf} sandbox up --json`, onPort);
   const card = JSON.parse((await account.prints('\n')).out);
   expect(card).toMatchObject({
@@ -72,8 +72,8 @@ test('1. gdf init writes a configuration from the account', async () => {
   expect(await run(commands.init, inAccount)).toContain('Wrote failover.config.ts with sessions.');
 });
 
-test('the report of a run in the sandbox says so, however gdf was led there', async () => {
-  // A healthy primary stops the plan, so its exit status is 1.
+test('the report of a sandbox run is marked as such, however gdf was pointed to the sandbox', async () => {
+  // A healthy primary blocks the plan, so its exit status is 1.
   const { out } = await start(`${gdf} plan sessions --sandbox`, onPort).ended;
   expect(out).toContain('Would call elasticache:FailoverGlobalReplicationGroup ldgnf-sessions in us-west-2');
 
@@ -82,8 +82,8 @@ test('the report of a run in the sandbox says so, however gdf was led there', as
   expect(JSON.parse(await run(`${gdf} report sessions --json`, inAccount)).rehearsal).toBe('sandbox');
 });
 
-test('gdf proxy writes the scripts of this repository, and warns of VPCs without a path', async () => {
-  // gdf init has left the setting out, because this account has a deployment.
+test("gdf proxy writes this repository's scripts and warns about unconnected VPCs", async () => {
+  // gdf init omitted the setting because this account already has a deployment.
   write('proxy.config.ts', read('failover.config.ts').replace(/^ *policy: /m, 'announcePrimary: true, $&'));
   const { out, err } = await start(`${gdf} proxy --config proxy.config.ts --to proxy --json`, inAccount).ended;
   for (const [name, text] of proxyFiles(JSON.parse(out))) expect(read(`proxy/${name}`)).toBe(text);
@@ -94,24 +94,24 @@ test('gdf proxy writes the scripts of this repository, and warns of VPCs without
 let sandbox: ReturnType<typeof start>;
 let written: string;
 
-test('2. the sandbox plays that file at once and without a warning, and its banner has the next command', async () => {
+test('2. the sandbox runs that file as is without a warning, and its banner shows the next command', async () => {
   await account.stop();
   written = read('failover.config.ts');
-  // A user waits for 120 s. And a user's cache has TLS and a password, which the demo's lacks.
+  // A real user waits 120 s, and their cache has TLS and a password, unlike the demo's.
   write('failover.config.ts', read('proxy.config.ts').replace("automation: 'approve'", '$&, persistence: 5'));
   sandbox = start(`${commands.up} --tls`, onPort);
   const { out, err } = await sandbox.prints('Ctrl-C');
-  // Only how it differs from the account, and the steps of its start.
+  // Only the differences from the account and the startup steps.
   expect(err).toMatch(/^The sandbox differs from your account:\n( {2}sessions: .+\n)+\n(.+ …\n)+$/);
   expect(out).toContain('simulates failover.config.ts');
   expect(out.split('\n').slice(0, 4)).toContainEqual(expect.stringContaining(commands.blackout));
 });
 
 const proxyPort = String(await freePort());
-/** An unchanged application: its client has the default settings. */
+/** An unmodified application whose client has default settings. */
 const application = new Redis(url.replace('6379', proxyPort), { lazyConnect: true }).on('error', () => {});
 
-test('2. the application writes through the proxy, with the command and the URL that gdf prints', async () => {
+test('2. the application writes through the proxy, using the command and URL that gdf prints', async () => {
   const out = await run(commands.proxy, onPort);
   for (const line of [commands.haproxy, url]) expect(out).toContain(line);
   const env = { PROXY_LISTEN: `127.0.0.1:${proxyPort}`, PROXY_STATUS: `127.0.0.1:${await freePort()}` };
@@ -125,7 +125,7 @@ test('3. the Region is lost', async () => {
   expect(await run(commands.blackout, onPort)).toBe('us-east-1 is unreachable\n');
 });
 
-/** The CDK takes seconds to validate templates. Other tests validate those of this repository, which are the same. */
+/** The CDK takes seconds to validate templates. Other tests validate this repository's identical templates. */
 const newApp = 'const app = new App({ analyticsReporting: false, builtinCloudFormationValidation: false });';
 
 test('an app that imports the package gets the same templates as this repository', async () => {
@@ -140,7 +140,7 @@ test('an app that imports the package gets the same templates as this repository
   for (const name of templates) expect(read(`out/${name}`)).toBe(readFileSync(path.join(directory, name), 'utf8'));
 });
 
-test("the command of SECURITY.md finds the package's code in the app's one asset, until a file is added", async () => {
+test("the command in SECURITY.md finds the package's code in the app's only asset, and fails once a file is added", async () => {
   const assets = globSync('out/asset.*', { cwd: app });
   expect(assets).toHaveLength(1);
   const command = checkCode.ofAsset.replace('cdk.out/asset.<hash>', String(assets));
@@ -149,7 +149,7 @@ test("the command of SECURITY.md finds the package's code in the app's one asset
   expect(await start(command).ended).toMatchObject({ status: 1, out: expect.stringContaining('index.js') });
 });
 
-test('gdf export, beside nothing but a configuration, writes the same bytes as this repository', async () => {
+test('in a folder with only a configuration, gdf export writes the same bytes as this repository', async () => {
   const cwd = path.join(app, 'elsewhere');
   write('elsewhere/failover.config.json', JSON.stringify(config));
   await run(`${gdf} export --to out`, { cwd, env: { TZ: 'Asia/Tokyo' } });
@@ -157,7 +157,7 @@ test('gdf export, beside nothing but a configuration, writes the same bytes as t
   expect(changesIn(path.join(cwd, 'out'), files)).toEqual({ write: [], remove: [] });
 });
 
-test('the command of SECURITY.md accepts that export, and no zip with a changed, added or removed file', async () => {
+test('the command in SECURITY.md accepts that export, and rejects a zip with a changed, added or removed file', async () => {
   await run('mkdir infra && cp -R elsewhere/out infra/failover');
   const check = () => start(checkCode.ofExport, { env: { TMPDIR: app } }).ended;
   expect(await check()).toEqual({ status: 0, out: '', err: '' });
@@ -178,24 +178,24 @@ test('the command of SECURITY.md accepts that export, and no zip with a changed,
   await run('rm -r infra tmp.*');
 });
 
-test('the compiler reports the mistake in a wrong configuration, and no other', async () => {
+test('the compiler reports the error in an invalid configuration, and no others', async () => {
   const options = '--noEmit --strict --skipLibCheck --module nodenext --target es2022 --types node';
   write('wrong.mts', `import { defineConfig } from 'global-datastore-failover';\ndefineConfig({ account: 1 });\n`);
   const { out } = await start(`tsc ${options} app.mts wrong.mts`).ended;
   expect(out).toMatch(/^wrong\.mts\(2,16\): error TS2322: Type 'number' is not assignable.*\n$/);
 });
 
-test('the package installs one dependency and the command gdf', async () => {
+test('the package installs one dependency and the gdf command', async () => {
   const packages = readdirSync(path.join(app, 'node_modules')).filter((name) => !name.startsWith('.'));
   expect(packages.sort()).toEqual(['@types', 'aws-cdk-lib', 'constructs', 'global-datastore-failover', 'zod']);
   expect(await run(`${gdf} --help`)).toMatch(/^Usage: gdf /);
 });
 
-test('gdf explain finds the runbook of the package', async () => {
+test('gdf explain finds the packaged runbook', async () => {
   expect(await run(`${gdf} explain break glass`)).toMatch(/^Break glass\n.*\n\( name=sessions /s);
 });
 
-test('gdf reads a configuration in TypeScript on a Node that cannot, such as Node 20', async () => {
+test('gdf reads a TypeScript configuration on a Node version that cannot, such as Node 20', async () => {
   write(
     'old.config.ts',
     `import { defineConfig } from 'global-datastore-failover';\nconst account: string = '1';\nexport default defineConfig({ account });`,
@@ -234,18 +234,18 @@ test.each(['esm', 'cjs'] as const)(
 const installed = path.join(app, 'node_modules/global-datastore-failover');
 const shipped = (name: string) => readFileSync(path.join(installed, name), 'utf8');
 
-test('TypeScript 5 with "module": "commonjs", which ignores "exports", is led to the types of endpoint()', () => {
+test('TypeScript 5 with "module": "commonjs", which ignores "exports", finds the types for endpoint()', () => {
   const [types] = JSON.parse(shipped('package.json')).typesVersions['*'].endpoint;
   expect(shipped(types)).toContain('export declare const endpoint');
 });
 
-test('the package has the reference of the settings, and its declarations have the same sentences for editors', () => {
+test('the package includes the settings reference, and its declarations have the same descriptions for editors', () => {
   const sentence = 'How long an outage must last before a promotion, in seconds.';
   expect(shipped('docs/configuration.md')).toContain(sentence);
   expect(shipped('dist/types/functions/contract/config-input.d.ts')).toContain(sentence);
 });
 
-test('the package lists what it bundles for scanners, without a time or a path of this machine', () => {
+test('the package lists its bundled dependencies for scanners, without timestamps or local paths', () => {
   const text = shipped('dist/sbom.cdx.json');
   const { devDependencies: versions } = JSON.parse(shipped('package.json'));
   expect(JSON.parse(text).components.map(({ purl }: { purl: string }) => purl)).toEqual(
@@ -254,7 +254,7 @@ test('the package lists what it bundles for scanners, without a time or a path o
   expect(text).not.toMatch(/"timestamp"|"serialNumber"|node_modules/);
 });
 
-test('the package has its changelog and its security page, and every file that one of its pages links to', () => {
+test('the package includes its changelog, its security page, and every file that its pages link to', () => {
   const pages = globSync('**/*.md', { cwd: installed });
   expect(pages).toEqual(expect.arrayContaining(['README.md', 'CHANGELOG.md', 'SECURITY.md', 'docs/runbook.md']));
   const dead = pages.flatMap((page) =>
@@ -265,14 +265,14 @@ test('the package has its changelog and its security page, and every file that o
   expect(dead).toEqual([]);
 });
 
-test('3. the outage asks for an approval that overrides nothing, and the approval leads to the promotion', async () => {
+test('3. the outage requests an approval without overrides, and approving it starts the promotion', async () => {
   const { out: page } = await sandbox.prints('To decline');
   expect(page).toMatch(/page: APPROVE\? sessions/);
   expect(page).not.toContain('overrides');
 
-  // gdf waits for the lost Region as long as for any other. On a busy machine, its usual limit may need a second try.
+  // gdf waits as long for the lost Region as for any other. On a busy machine, the default timeout may need a retry.
   const asUsual = { env: { ...onPort.env, GDF_TIMEOUT: '2.5' } };
-  // With a terminal, gdf asks for the datastore's name instead of --yes.
+  // In a terminal, gdf prompts for the datastore name instead of requiring --yes.
   await eventually(() => start(`${commands.approve} --yes`, asUsual).prints('Approved'));
   const isCalled = async () => (await run(`${gdf} sandbox status`, onPort)).includes('ldgnf-sessions is modifying');
   await eventually(isCalled, { everyMs: 500 });
@@ -285,7 +285,7 @@ test('3. the outage asks for an approval that overrides nothing, and the approva
 });
 
 /** `cdk synth` stands in for `cdk deploy`. `cdk bootstrap` needs AWS, so only its Regions are compared. */
-test('the code for the app gives a stack in each Region that was bootstrapped', async () => {
+test('the sample app code creates a stack in each bootstrapped Region', async () => {
   write('failover.config.ts', written);
   write('bin/app.ts', `import { App } from 'aws-cdk-lib';\n${newApp}\n${code.stacks}`);
   write('cdk.json', JSON.stringify({ app: 'jiti bin/app.ts', notices: false }));
@@ -296,7 +296,7 @@ test('the code for the app gives a stack in each Region that was bootstrapped', 
   expect(commands.bootstrap).toBe(`npx cdk bootstrap ${environments.join(' ')}`);
 });
 
-test("the trial's pattern takes the stacks of the deployment that gdf init names, and no others", async () => {
+test("the trial's pattern matches only the stacks of the deployment that gdf init names", async () => {
   const [, name] = /init .*--deployment (\w+)/.exec(commands.initTrial) ?? [];
   const trial = written.replaceAll('sessions', 'test').replace('defineConfig({', `$& name: '${name}',`);
   write('failover.trial.config.ts', trial);
@@ -315,21 +315,21 @@ test('the settings for automatic failover are accepted in the file that gdf init
   expect(await run('jiti policy.ts', { env: { JITI_FS_CACHE: 'false' } })).toBe('auto\n');
 });
 
-test('3. the application writes again, and its data is there', async () => {
+test('3. the application resumes writing, and its data is intact', async () => {
   await sandbox.prints('FAILED OVER');
   expect(await run(commands.explain)).toContain('a step is incomplete');
   await eventually(() => application.set('after', 'the failover'));
   expect(await application.get('before')).toBe('the outage');
 });
 
-/** The failback is only parsed, because it waits for minutes. The tests in test/world play switchovers. */
-test('4. the Region comes back, and gdf accepts the failback', async () => {
+/** The failback command is only parsed, because it takes minutes. The tests in test/world run switchovers. */
+test('4. the Region recovers, and gdf accepts the failback command', async () => {
   expect(await run(commands.heal, onPort)).toBe('us-east-1 has recovered\n');
   await parseOnly(commands.failBack.replace('npx ', ''));
 });
 
-/** The restore itself takes minutes. The drills play it. */
-test("on the README's path for a restore, the example application writes to the example cache", async () => {
+/** The restore itself takes minutes, so the drills cover it. */
+test("in the README's restore walkthrough, the example application writes to the example cache", async () => {
   await sandbox.stop();
   await run(restorePath.example);
   write('failover.config.ts', read('failover.config.ts').replace("dns: 'none',", `$& ${restorePath.services}`));

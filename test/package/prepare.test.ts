@@ -19,7 +19,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(clone, { recursive: true }));
 
-/** Runs the script as npm does, and returns the commands of npm that it ran. */
+/** Runs the script as npm does, and returns the npm commands that it ran. */
 const prepare = (variables: Readonly<Record<string, string>>): readonly string[] => {
   const env = {
     PATH: path.join(clone, 'bin'),
@@ -38,10 +38,10 @@ const inGitClone = { npm_command: 'install', _PACOTE_NO_PREPARE_: 'git+file:///r
 test.each<[string, string, Record<string, string>, string[]]>([
   ['npm pack in a fresh clone installs and builds', '', pack, ['ci', 'run']],
   ['npm pack replaces packages of other versions', '1', pack, ['ci', 'run']],
-  ['npm pack builds again, whatever dist holds', '2', pack, ['run']],
+  ['npm pack rebuilds regardless of what is in dist', '2', pack, ['run']],
   ['npm ci builds', '2', { npm_command: 'ci' }, ['run']],
   ['npm ci --omit=dev neither installs more nor fails', '', { npm_command: 'ci' }, []],
-  ['the clone of a git URL is not built when it gets its dependencies', '2', inGitClone, []],
+  ['the clone of a git URL is not built when its dependencies are installed', '2', inGitClone, []],
   [
     'it is built when it is packed, even for another git dependency',
     '2',
@@ -57,11 +57,11 @@ test.each<[string, string, Record<string, string>, string[]]>([
   expect(prepare(variables)).toEqual(commands);
 });
 
-test('a failed installation or build fails the packing', () => {
+test('a failed installation or build makes packing fail', () => {
   write('bin/npm', '#!/bin/sh\nexit 1\n');
   expect(() => prepare(pack)).toThrow('The package was not built');
 });
 
-test('a global install from a git URL fails, instead of leaving a dead link', () => {
+test('a global install from a git URL fails instead of leaving a dead link', () => {
   expect(() => prepare({ ...inGitClone, npm_config_global: 'true' })).toThrow('install that tarball');
 });

@@ -15,7 +15,7 @@ const [explain = '', heal = '', failBack = ''] = rest;
 const [bootstrap = '', _diff, deploy = ''] = commandsUnder('docs/deploy.md', '3. Deploy');
 const [initTrial = '', deployTrial = ''] = commandsUnder('docs/trial.md', 'Create a test datastore').slice(-2);
 
-/** The commands of the README's path for a failover, and of the pages to which it leads. */
+/** The commands in the README's failover walkthrough and in the pages that it links to. */
 export const commands = {
   ...{ install, init, example, validate },
   ...{ up, proxy, haproxy, blackout, approve, status, explain, heal, failBack },
@@ -24,13 +24,13 @@ export const commands = {
 
 const [ofExport = '', ofAsset = ''] = commandsUnder('SECURITY.md', 'Check the code');
 
-/** The commands with which a reviewer compares the functions' code with the package. */
+/** The commands that a reviewer uses to compare the functions' code with the package. */
 export const checkCode = { ofExport, ofAsset };
 
 const restoring = commandsUnder('README.md', 'Rehearse a restore');
 const [services] = codeUnder(pageOf('README.md'), '2. Start your application as a service');
 
-/** What a reader without an account or an application takes from the README's path for a restore. */
+/** The parts of the README's restore walkthrough that work without an account or an application. */
 export const restorePath = {
   example: restoring.find((line) => line.startsWith('cp ')) ?? '',
   services,
@@ -43,5 +43,5 @@ export const [url = ''] = /redis:\/\/[^`]+/.exec(section('README.md', 'Rehearse 
 const [stacks] = codeUnder(pageOf('docs/deploy.md'), '3. Deploy');
 const [_alarm, ...settings] = codeUnder(pageOf('docs/deploy.md'), 'Turn on automatic failover');
 
-/** What goes into the CDK app, and the settings for automatic failover. */
+/** The code for the CDK app, and the settings for automatic failover. */
 export const code = { stacks, automatic: settings.join('') };

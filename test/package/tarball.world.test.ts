@@ -6,14 +6,17 @@ import config from '../../failover.config.ts';
 import { functionCode } from '../../infra/constructs/files.ts';
 import { run } from '../script/run-script.ts';
 
-/** The share of the package in the quick part: it builds, and its entries work. packed.world.test.ts walks the README. */
+/**
+ * The package tests in the quick part: the package builds, and its entry points work. packed.world.test.ts follows the
+ * README.
+ */
 const folder = mkdtempSync(path.join(tmpdir(), 'failover-tarball-'));
 const [copy, app] = [path.join(folder, 'copy'), path.join(folder, 'app')];
 const installed = path.join(app, 'node_modules/global-datastore-failover');
 
 const output = async (cwd: string, command: string, ...args: string[]): Promise<string> => {
   const { status, out, err } = await run(command, args, { cwd, env: { ...process.env, npm_config_offline: 'true' } });
-  if (status !== 0) throw new Error(`${command} ${args.join(' ')} ended with status ${status}:\n${out}${err}`);
+  if (status !== 0) throw new Error(`${command} ${args.join(' ')} exited with status ${status}:\n${out}${err}`);
   return out.trim();
 };
 
@@ -44,6 +47,6 @@ test('an app can import the library and endpoint()', async () => {
   expect(await output(app, process.execPath, 'app.mjs')).toBe(`${config.account} function`);
 });
 
-test("a build in another folder gives the same functions' code as this checkout", async () => {
+test('a build in another folder produces the same function code as this checkout', async () => {
   expect(await output(app, 'diff', '-rq', functionCode(), path.join(installed, 'dist/functions'))).toBe('');
 });

@@ -5,7 +5,7 @@ import { devNull, tmpdir } from 'node:os';
 import path from 'node:path';
 import { eventually } from '../support/eventually.ts';
 
-/** A user's CDK app, outside of the checkout. */
+/** A user's CDK app, outside the checkout. */
 export const app = mkdtempSync(path.join(tmpdir(), 'failover-package-'));
 
 export const write = (name: string, text: string): void => {
@@ -13,10 +13,10 @@ export const write = (name: string, text: string): void => {
   writeFileSync(path.join(app, name), text);
 };
 
-/** The Node that runs npm on this machine, which may be Node 20. The tests themselves run on a newer one. */
+/** The Node that runs npm on this machine, which may be Node 20. The tests themselves run on a newer version. */
 const usersNode = process.env.npm_node_execpath ?? process.execPath;
 
-/** A user's shell. It reaches no registry and no AWS, and has no credentials. */
+/** A user's shell, with no credentials and no access to a registry or AWS. */
 const shell = {
   PATH: `${path.dirname(usersNode)}${path.delimiter}${process.env.PATH}`,
   HOME: app,
@@ -56,7 +56,7 @@ export const start = (line: string, { cwd = app, env }: Where = {}) => {
     stream.setEncoding('utf8').on('data', (text) => {
       printed[name] += text;
     });
-  /** Ctrl-C, which reaches the whole process group. */
+  /** Sends Ctrl-C to the whole process group. */
   const stop = () => {
     if (running.has(stop) && child.pid) process.kill(-child.pid, 'SIGINT');
     return ended;
@@ -66,7 +66,7 @@ export const start = (line: string, { cwd = app, env }: Where = {}) => {
     running.delete(stop);
     return { status, ...printed };
   });
-  /** Waits for a text, and returns all that was printed by then. Rejects if the command ends without it. */
+  /** Waits for a text and returns all output so far. Rejects if the command exits without printing it. */
   const prints = async (text: string) => {
     await eventually(() => printed.out.includes(text) || !running.has(stop)).catch(() => {});
     if (printed.out.includes(text)) return { ...printed };
@@ -75,16 +75,16 @@ export const start = (line: string, { cwd = app, env }: Where = {}) => {
   return { ended, prints, stop };
 };
 
-/** Runs a command line, and returns its standard output. Rejects if it fails. */
+/** Runs a command line and returns its standard output. Rejects if it fails. */
 export const run = async (line: string, where?: Where): Promise<string> => {
   const { status, out, err } = await start(line, where).ended;
-  if (status !== 0) throw new Error(`${line} ended with status ${status}:\n${out}${err}`);
+  if (status !== 0) throw new Error(`${line} exited with status ${status}:\n${out}${err}`);
   return out;
 };
 
-/** Packs this checkout, and runs the command that installs it. `command` gets the tarball. */
+/** Packs this checkout and runs the command that installs it. `command` receives the tarball. */
 export const install = async (command: (tarball: string) => string): Promise<void> => {
-  // No registry is asked: what the package depends on, npm takes from this checkout.
+  // npm takes the package's dependencies from this checkout instead of a registry.
   const overrides = ['zod', 'aws-cdk-lib', 'constructs'].map((name) => [
     name,
     `file:${path.resolve('node_modules', name)}`,
@@ -93,7 +93,7 @@ export const install = async (command: (tarball: string) => string): Promise<voi
   await run(`npm pack --silent --pack-destination '${app}'`, { cwd: process.cwd() });
   const [tarball] = readdirSync(app).filter((name) => name.endsWith('.tgz'));
   await run(command(`./${tarball}`), { env: { npm_config_ignore_scripts: 'true', npm_config_package_lock: 'false' } });
-  // The app has a CDK of its own.
+  // The app has its own copy of the CDK.
   for (const own of ['aws-cdk-lib', 'constructs', '@types', '.bin/cdk'])
     symlinkSync(path.resolve('node_modules', own), path.join(app, 'node_modules', own));
 };

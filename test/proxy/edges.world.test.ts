@@ -6,9 +6,16 @@ import { eventually } from '../support/eventually.ts';
 import { key } from './member.ts';
 import { sideBySide } from './stage.ts';
 
-/** Limits, odd keys and mistakes, with a real HAProxy. None may blind the proxy, and the log names each. */
+/**
+ * Limits, unusual keys and misconfigurations, with a real HAProxy. The proxy must keep tracking the primary, and log
+ * each problem.
+ */
 sideBySide({
-  'with few files, the proxy refuses clients aloud, and still sees a failover': async ({ east, west, start }) => {
+  'with few file descriptors, the proxy rejects clients explicitly and still detects a failover': async ({
+    east,
+    west,
+    start,
+  }) => {
     const proxy = await start({ edit: (text) => text.replace('no strict-limits', '$&\n  ulimit-n 120') });
     const first = await proxy.connectedTo(east);
     const crowd = Array.from({ length: 100 }, () => proxy.connect());
@@ -21,7 +28,7 @@ sideBySide({
     await eventually(() => proxy.connectedTo(west));
   },
 
-  'a burst reaches the cache with few handshakes at a time': async ({ east, west, start }) => {
+  'a burst reaches the cache a few handshakes at a time': async ({ east, west, start }) => {
     const edit = (text: string) =>
       text
         .replace('MAX_HANDSHAKES = 100', 'MAX_HANDSHAKES = 3')
@@ -42,7 +49,7 @@ sideBySide({
     expect(await proxy.get('/ready')).toEqual({ status: 503, text: expect.stringContaining('at most 0 connections') });
   },
 
-  'a primary that answers its health check, and takes no new connection, is named': async ({ east, start }) => {
+  'a primary that passes its health check but does not accept new connections is reported': async ({ east, start }) => {
     const proxy = await start();
     await proxy.connectedTo(east);
     await east.checked();
@@ -51,7 +58,7 @@ sideBySide({
     await proxy.says('us-east-1 answers, but new connections to it fail');
   },
 
-  'a full cache is named, and its connections do not turn to a replica': async ({ east, west, start }) => {
+  'a full cache is reported, and its connections do not switch to a replica': async ({ east, west, start }) => {
     const proxy = await start({ env: { PROXY_STALE_READS: 'true' } });
     const connection = await proxy.connectedTo(east);
     await east.control.config('SET', 'maxclients', '1');
@@ -61,7 +68,7 @@ sideBySide({
     await connection.works();
   },
 
-  'a client that begins with TLS is closed, and the log says why only once': async ({ east, start }) => {
+  'a client that starts with TLS is disconnected, and the reason is logged only once': async ({ east, start }) => {
     const proxy = await start();
     await proxy.connectedTo(east);
     for (const _ of [1, 2]) await once(connect(proxy.port, '127.0.0.1'), 'error');
@@ -69,10 +76,10 @@ sideBySide({
     expect(proxy.log().split('begin with TLS')).toHaveLength(2);
   },
 
-  "the application's password goes only to a server whose own certificate is right": async ({ east, names, start }) => {
+  "the application's password goes only to a server whose own certificate is valid": async ({ east, names, start }) => {
     const host = 'other.cache.amazonaws.com';
     names.set(host, east.address);
-    // The health check passes, as one does that connected before the address got another server.
+    // The health check passes, like one that connected before the address moved to another server.
     const edit = (text: string) => text.replaceAll('allow-dup-ip', '$& verify none');
     for (const mistake of [{ ca: undefined }, { members: [{ ...east, host }] }]) {
       const proxy = await start({ edit, ...mistake });
@@ -84,10 +91,10 @@ sideBySide({
     expect(await east.control.get('connections')).toBeNull();
   },
 
-  'what a held client sent before it left is not executed, although there is a route by then': async (stage) => {
+  'commands from a queued client that disconnected are not executed, even once there is a route': async (stage) => {
     const { east, start } = stage;
     await east.demote();
-    // Without tickets, the client is still held when the route opens, as in the crowd after an outage.
+    // Without tickets, the client is still queued when the route opens, as in the rush after an outage.
     const edit = (text: string) => text.replace('MAX_HANDSHAKES = 100', 'MAX_HANDSHAKES = 0');
     const proxy = await start({ edit, tls: false, members: [await east.trickling(() => 0)] });
     const leaving = proxy.connect();
@@ -100,7 +107,7 @@ sideBySide({
     expect(await east.control.get('connections')).toBeNull();
   },
 
-  'a long value of the key is read whole only once, and the next epoch counts': async ({ east, west, start }) => {
+  'a long key value is read in full only once, and the next epoch is accepted': async ({ east, west, start }) => {
     await west.control.acl('SETUSER', 'proxy', '+getrange');
     await west.control.set(key, Buffer.alloc(2 ** 20, '9'));
     const proxy = await start();
@@ -112,7 +119,7 @@ sideBySide({
     await connection.ends();
   },
 
-  'a running proxy forgets a false epoch once the keys are right again': async ({ east, west, announce, start }) => {
+  'a running proxy forgets a false epoch once the keys are correct again': async ({ east, west, announce, start }) => {
     const proxy = await start();
     await proxy.connectedTo(east);
     await announce('4000000000 ap-south-1');
@@ -123,7 +130,7 @@ sideBySide({
     await proxy.says('the primary moved from us-east-1 to us-west-2');
   },
 
-  'a stale address ends no connection, and gets none': async ({ east, third, names, start }) => {
+  'a stale address neither closes connections nor receives any': async ({ east, third, names, start }) => {
     const proxy = await start({ edit: (text) => text.replace('LOST_S = 6', 'LOST_S = 600') });
     const connection = await proxy.connectedTo(east);
     names.set(east.host, third.address);
@@ -135,7 +142,7 @@ sideBySide({
     await connection.works();
   },
 
-  "PROXY_CA_FILE replaces the system's authorities, and an empty variable counts as unset": async (stage) => {
+  'PROXY_CA_FILE replaces the system CAs, and an empty variable counts as unset': async (stage) => {
     const { east, start, ca, file } = stage;
     writeFileSync(file, ca);
     await (await start({ ca: undefined, env: { PROXY_CA_FILE: file } })).connectedTo(east);

@@ -7,7 +7,7 @@ import { theHaproxy } from '../../sandbox/proxy.ts';
 
 const scripts = fileURLToPath(new URL('../../cli/proxy/lua', import.meta.url));
 
-/** A value as Lua writes it. Lists are not needed. */
+/** Formats a value as a Lua literal. Lists are not supported. */
 export const lua = (value: unknown): string => {
   if (value === undefined) return 'nil';
   if (typeof value !== 'object') return JSON.stringify(value);
@@ -25,7 +25,10 @@ end
 local function show(body) io.write('= ', json(body()), '\\n') end
 local facts, rules, sentences = require('facts'), require('rules'), require('sentences')`;
 
-/** Runs these function bodies with the proxy's pure scripts, in HAProxy's own Lua. Nothing listens. Nil becomes null. */
+/**
+ * Runs these function bodies against the proxy's pure scripts in HAProxy's own Lua, without opening any listeners. Nil
+ * becomes null.
+ */
 export const evaluate = (bodies: readonly string[]): unknown[] => {
   const folder = mkdtempSync(path.join(tmpdir(), 'failover-lua-'));
   const [config, script] = [path.join(folder, 'haproxy.cfg'), path.join(folder, 'rows.lua')];

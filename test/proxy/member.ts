@@ -11,12 +11,15 @@ export const key = 'failover:primary';
 export const domain = 'test.cache.amazonaws.com';
 export const login = { CACHE_USER: 'proxy', CACHE_PASSWORD: 'a b"c\'d$E#f%[g]\\h&é' };
 
-/** A real server behind a link that can go dark. Even as a replica it takes writes, so no stray write stays hidden. */
+/**
+ * A real server behind a link that can be cut. It accepts writes even as a replica, so that stray writes are always
+ * visible.
+ */
 export const openMember = async (node: RedisNode, at: { listen: Address; path: string; cleanup: Cleanup }) => {
   const { control, id: region } = node;
   await node.start();
   await control.config('SET', 'replica-read-only', 'no');
-  // The rights that docs/proxy-reference.md asks for.
+  // The permissions that docs/proxy-reference.md requires.
   await control.acl('SETUSER', login.CACHE_USER, 'on', `>${login.CACHE_PASSWORD}`, `~${key}`, '+get', '+info');
   await control.select(1);
   await control.set('region', region);
@@ -45,7 +48,7 @@ export const openMember = async (node: RedisNode, at: { listen: Address; path: s
       isDark = dark;
       changes.emit('change');
     },
-    /** Another endpoint, without TLS. It sends each reply in parts of three bytes, with this pause between them. */
+    /** Another endpoint, without TLS. It sends each reply in three-byte chunks, with this delay between them. */
     trickling: async (pauseMs: () => number) => {
       const server = createServer({ noDelay: true }, (client) => {
         const trickle = async function* (replies: AsyncIterable<Buffer>) {
@@ -64,7 +67,7 @@ export const openMember = async (node: RedisNode, at: { listen: Address; path: s
       await node.follow(undefined);
       await control.set(key, `${counter} ${region}`);
     },
-    /** Waits for so many health checks that the proxy must have acted on the first. */
+    /** Waits for enough health checks that the proxy must have acted on the first. */
     checked: async (times = 3) => {
       const enough = (await keyReads()) + times;
       await eventually(async () => (await keyReads()) >= enough, { everyMs: 100 });

@@ -5,9 +5,9 @@ import { eventually } from '../support/eventually.ts';
 import { login } from './member.ts';
 import { sideBySide } from './stage.ts';
 
-/** Logins, certificates, restarts and monitoring, with a real HAProxy. */
+/** Authentication, certificates, restarts and monitoring, with a real HAProxy. */
 sideBySide({
-  'a file that cannot be written is named, stops nothing, and is tried again': async ({ east, start, file }) => {
+  'an unwritable file is reported and retried, and does not stop the proxy': async ({ east, start, file }) => {
     const proxy = await start({ env: { PROXY_EPOCH_FILE: `${file}/epoch` } });
     await proxy.connectedTo(east);
     await proxy.says('cannot write PROXY_EPOCH_FILE');
@@ -17,7 +17,9 @@ sideBySide({
     await proxy.says('can write PROXY_EPOCH_FILE again');
   },
 
-  'the file keeps a restarted proxy from the old primary, but not a proxy of other members': async (stage) => {
+  'the file keeps a restarted proxy away from the old primary, but is ignored by a proxy for other members': async (
+    stage,
+  ) => {
     const { east, west, third, start, file } = stage;
     const env = { PROXY_EPOCH_FILE: file };
     writeFileSync(file, '\0nonsense'.repeat(100));
@@ -34,7 +36,9 @@ sideBySide({
     await other.says('holds no epoch of these members');
   },
 
-  'an epoch in format 1 is dropped only when all members answer, and all keys name the only master': async (stage) => {
+  'an epoch in format 1 is dropped only when all members respond and all keys point to the only master': async (
+    stage,
+  ) => {
     const { east, west, announce, start, file } = stage;
     const head = `gdf-proxy-epoch 1\nus-east-1=${east.host}:${east.port} us-west-2=${west.host}:${west.port}\n`;
     writeFileSync(file, `${head}900 ap-south-1\n`);
@@ -55,7 +59,12 @@ sideBySide({
     expect(readFileSync(file, 'utf8').trim()).toBe(`${head}1 us-east-1`);
   },
 
-  'a proxy whose own login is refused keeps its member, says so, and recovers': async ({ east, west, all, start }) => {
+  'a proxy whose own credentials are rejected keeps its member, logs the problem, and recovers': async ({
+    east,
+    west,
+    all,
+    start,
+  }) => {
     const proxy = await start({ env: { CACHE_PASSWORD: `${login.CACHE_PASSWORD}\r\n` } });
     const connection = await proxy.connectedTo(east);
     for (const { control } of all) {
@@ -74,7 +83,7 @@ sideBySide({
     await proxy.connectedTo(west);
   },
 
-  'a user without INFO still follows the key, and learns which right is missing': async ({
+  'a user without INFO still follows the key, and the log shows the missing permission': async ({
     east,
     west,
     all,
@@ -89,7 +98,9 @@ sideBySide({
     await proxy.connectedTo(west);
   },
 
-  'a new proxy with a wrong login or certificate says which, serves nothing, and is not ready': async (stage) => {
+  'a new proxy with wrong credentials or a wrong certificate logs which, serves nothing, and is not ready': async (
+    stage,
+  ) => {
     const { east, names, start } = stage;
     const host = 'other.cache.amazonaws.com';
     names.set(host, east.address);
@@ -109,7 +120,7 @@ sideBySide({
     expect(await east.control.get('connections')).toBeNull();
   },
 
-  'a proxy starts and is ready without any cache, and its metrics show whether it serves': async (stage) => {
+  'a proxy starts and is ready without any cache, and its metrics show whether it is serving': async (stage) => {
     const { east, west, names, start } = stage;
     names.delete(east.host);
     west.setDark(true);
@@ -124,7 +135,7 @@ sideBySide({
     expect((await proxy.get('/metrics')).text).toContain('haproxy_server_weight{proxy="primary",server="us-east-1"} 1');
   },
 
-  'connections outlast a reload and still end on a move, and then the old process exits': async (stage) => {
+  'connections survive a reload and still close on a move, and then the old process exits': async (stage) => {
     const { east, west, start } = stage;
     const proxy = await start({ flags: ['-W'] });
     const connection = await proxy.connectedTo(east);
@@ -166,7 +177,7 @@ sideBySide({
     expect(await east.control.get('connections')).toBeNull();
   },
 
-  'a stopped process without a successor does not keep connections for ever': async ({ east, start }) => {
+  'a stopped process without a successor does not keep connections forever': async ({ east, start }) => {
     const proxy = await start({ edit: (text) => text.replace('MAX_ISOLATION_S = 30', 'MAX_ISOLATION_S = 1') });
     const connection = await proxy.connectedTo(east);
     process.kill(proxy.pid, 'SIGUSR1');
@@ -185,7 +196,7 @@ sideBySide({
     await eventually(() => !isAlive(proxy.pid));
   },
 
-  'a second proxy does not share the port of the first': async ({ start }) => {
+  'a second proxy cannot use the same port as the first': async ({ start }) => {
     const { port } = await start();
     await expect(start({ env: { PROXY_LISTEN: `127.0.0.1:${port}` } })).rejects.toThrow(/cannot bind/);
   },

@@ -6,7 +6,11 @@ const active = (backend: string, count: number) => `haproxy_backend_active_serve
 
 /** Reads during an outage, with a real HAProxy. */
 sideBySide({
-  'connections read from the replica while the primary is lost, say so, and return': async ({ east, west, start }) => {
+  'connections read from the replica while the primary is down, which is reported, and then return': async ({
+    east,
+    west,
+    start,
+  }) => {
     const proxy = await start({ env });
     const before = await proxy.connectedTo(east);
     east.setDark(true);
@@ -24,7 +28,7 @@ sideBySide({
     expect((await proxy.get('/metrics')).text).toContain(active('stale-reads', 0));
   },
 
-  'a promoted replica gets no connection before its key, and reads again if the promotion is undone': async (stage) => {
+  'a promoted replica is unused until the key changes, and serves reads again once demoted': async (stage) => {
     const { east, west, start } = stage;
     east.setDark(true);
     const proxy = await start({ env });
@@ -42,7 +46,7 @@ sideBySide({
     await proxy.connectedTo(west);
   },
 
-  'a mistyped setting is refused': async ({ start }) => {
+  'a mistyped setting is rejected': async ({ start }) => {
     await expect(start({ env: { PROXY_STALE_READS: 'ture' } })).rejects.toThrow(
       'PROXY_STALE_READS must be true or false',
     );

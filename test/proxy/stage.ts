@@ -23,13 +23,14 @@ rmSync(folder, { recursive: true });
 interface Start extends Partial<ProxyPlan> {
   readonly env?: Record<string, string>;
   readonly flags?: string[];
-  /** Changes the text of each file. */
+  /** Transforms the text of each file. */
   readonly edit?: (text: string) => string;
 }
 
 /**
- * Three real servers with TLS, a login and names in DNS. `east` is the primary under epoch 1. A proxy knows `east` and
- * `west`, unless it gets other `members`. Nothing replicates, and no orchestrator runs: each story sets the keys.
+ * Three real servers with TLS, authentication and DNS names. `east` is the primary at epoch 1. A proxy is configured
+ * with `east` and `west` unless `members` is given. There is no replication or orchestrator: each test sets the keys
+ * itself.
  */
 const openStage = async (cleanup: Cleanup) => {
   const ids = ['us-east-1', 'us-west-2', 'eu-west-1'];
@@ -65,7 +66,7 @@ const openStage = async (cleanup: Cleanup) => {
   return { east, west, third, all, names, announce, start, ca: certificate.ca, file: path.join(fleet.folder, 'epoch') };
 };
 
-/** A bare connection, which never retries. It counts itself on its server, and asks for that server's Region. */
+/** A raw connection that never retries. It increments a counter on its server and reads that server's Region. */
 const connectTo = ({ port }: RunningProxy, more = '') => {
   const socket = connect(port, '127.0.0.1').on('error', () => {});
   let received = '';
@@ -108,7 +109,7 @@ const asUser = (proxy: RunningProxy) => ({
 
 type Story = (stage: Awaited<ReturnType<typeof openStage>>) => Promise<void>;
 
-/** Plays a story on a new stage. Leaves nothing running. */
+/** Runs a test on a new stage and cleans up afterwards. */
 export const onStage = (story: Story) => async (): Promise<void> => {
   const cleanup = new Cleanup();
   try {
@@ -118,7 +119,7 @@ export const onStage = (story: Story) => async (): Promise<void> => {
   }
 };
 
-/** Makes a test of each story. Six play at a time, because each mostly waits for health checks. */
+/** Registers a test for each case. Six run at a time, because each mostly waits for health checks. */
 export const sideBySide = (stories: Record<string, Story>): void => {
   const played = new Map<string, Promise<void>>();
   const waiting = Object.entries(stories).values();

@@ -6,10 +6,10 @@ import { eventually } from '../support/eventually.ts';
 import { key, type Member } from './member.ts';
 import { onStage, sideBySide } from './stage.ts';
 
-/** Where the connections go, with a real HAProxy. */
-describe('alone, because the new primary must answer within two seconds', () => {
+/** Connection routing, with a real HAProxy. */
+describe('in isolation, because the new primary must respond within two seconds', () => {
   test(
-    'a new proxy waits for every member, although the old primary answers first',
+    'a new proxy waits for every member, even if the old primary responds first',
     onStage(async ({ east, west, third, all, start }) => {
       await third.promote(2);
       third.setDark(true);
@@ -22,7 +22,7 @@ describe('alone, because the new primary must answer within two seconds', () => 
   );
 
   test(
-    'a proxy that was cut off during a failover sends nothing to the old primary, although that returns first',
+    'a proxy that was cut off during a failover sends nothing to the old primary, even if it recovers first',
     onStage(async ({ east, west, start }) => {
       const proxy = await start();
       const old = await proxy.connectedTo(east);
@@ -38,9 +38,9 @@ describe('alone, because the new primary must answer within two seconds', () => 
   );
 });
 
-describe('side by side', () =>
+describe('concurrently', () =>
   sideBySide({
-    'a long silence of the primary ends no connection, whether idle, subscribed, waiting or new': async (stage) => {
+    'a long primary outage does not close any connection, whether idle, subscribed, waiting or new': async (stage) => {
       const { east, west, start } = stage;
       const proxy = await start();
       const open = await Promise.all(['', 'SUBSCRIBE c\r\n'].map((more) => proxy.connectedTo(east, more)));
@@ -53,7 +53,9 @@ describe('side by side', () =>
       for (const connection of open) await connection.works();
     },
 
-    'idle, blocked and subscribed connections outlast failing DNS and every timeout, but not a move': async (stage) => {
+    'idle, blocked and subscribed connections survive DNS failures and every timeout, but not a move': async (
+      stage,
+    ) => {
       const { east, west, names, start } = stage;
       const proxy = await start();
       const open = await Promise.all(
@@ -68,7 +70,7 @@ describe('side by side', () =>
       await proxy.says('the primary moved from us-east-1 to us-west-2 (epoch 2)');
     },
 
-    'a move ends a connection that is stuck in the middle of a large write': async ({ east, west, start }) => {
+    'a move closes a connection that is stuck in the middle of a large write': async ({ east, west, start }) => {
       const proxy = await start();
       const stuck = await proxy.connectedTo(east);
       east.setDark(true);
@@ -78,7 +80,7 @@ describe('side by side', () =>
       await stuck.ends();
     },
 
-    'an old primary that returns untold gets nothing, even while the new one is silent': async ({
+    'an old primary that recovers without being demoted gets nothing, even while the new one is unresponsive': async ({
       east,
       west,
       start,
@@ -109,7 +111,7 @@ describe('side by side', () =>
       expect(await west.control.get('connections')).toBe('1');
     },
 
-    'a health check understands a reply in parts, and gives up on one that does not end': async ({ east, start }) => {
+    'a health check handles a fragmented reply, and gives up on one that never ends': async ({ east, start }) => {
       let pauseMs = 1500;
       // HAProxy's own timeout does not always fire.
       const edit = (text: string) => text.replace('settimeout(facts.SILENT_S)', 'settimeout(600)');
@@ -119,7 +121,7 @@ describe('side by side', () =>
       await proxy.connectedTo(east);
     },
 
-    'many held connections all go on': async ({ east, start }) => {
+    'many queued connections all proceed': async ({ east, start }) => {
       await east.demote();
       const proxy = await start();
       const held = Array.from({ length: 110 }, () => proxy.connect());
@@ -128,7 +130,7 @@ describe('side by side', () =>
       for (const connection of held) await connection.reaches(east);
     },
 
-    'a missing or garbled key moves nothing': async ({ east, west, start }) => {
+    'a missing or garbled key does not change the routing': async ({ east, west, start }) => {
       const proxy = await start();
       const connection = await proxy.connectedTo(east);
       await west.promote(0);
@@ -161,7 +163,7 @@ describe('side by side', () =>
       await proxy.connectedTo(third);
     },
 
-    'a new proxy does not believe an old primary beside a flushed master, nor after a restart': async (stage) => {
+    'a new proxy does not trust an old primary alongside a flushed master, even after a restart': async (stage) => {
       const { west, start, file } = stage;
       await west.promote(2);
       await west.control.del(key);
@@ -220,14 +222,14 @@ describe('side by side', () =>
       await eventually(async () => (await east.control.get('last')) === '10');
     },
 
-    'so is the only command of such a client': async ({ east, start }) => {
+    'the only command of a client that sends and closes is executed': async ({ east, start }) => {
       const proxy = await start({ tls: false, members: [await east.trickling(() => 0)] });
       await proxy.connectedTo(east);
       connect(proxy.port, '127.0.0.1').end('AUTH shop\r\nINCR only\r\n').resume();
       await eventually(async () => (await east.control.get('only')) === '1');
     },
 
-    'through random moves, flushes and restarts, only the newest primary of three gets connections': async (stage) => {
+    'through random moves, flushes and restarts, only the latest primary of three gets connections': async (stage) => {
       const { east, all, start, file } = stage;
       const random = seededRandom(Number(process.env.SEED ?? 1));
       const any = (members: Member[]) => members[Math.floor(random() * members.length)] ?? east;

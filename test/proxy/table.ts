@@ -14,7 +14,7 @@ const healthy = (region: string, role: string) => ({
   ...{ since: ago(500), moved_at: ago(500), back_at: ago(500), heard_at: now },
 });
 
-/** `east` has long been the primary under epoch 5, and `west` its replica. `third` exists only if it is named. */
+/** `east` has long been the primary at epoch 5, and `west` is its replica. `third` only exists if it is specified. */
 export const members = (changes: Changes) =>
   lua({
     [east]: { ...healthy(east, 'master'), ...changes.east },
@@ -22,7 +22,7 @@ export const members = (changes: Changes) =>
     ...(changes.third && { [third]: { ...healthy(third, 'replica'), ...changes.third } }),
   });
 
-/** A member whose checks have failed in this way for so many seconds. */
+/** A member whose checks have been failing in this way for this many seconds. */
 export const failing = (state: string | undefined, seconds = 0) => ({
   state,
   role: undefined,
@@ -33,7 +33,10 @@ export const failing = (state: string | undefined, seconds = 0) => ({
 export const silent = (seconds: number) => failing('silent', seconds);
 export const routeTo = (region: string, stands_in_for?: string) => ({ region, address: `${region}:1`, stands_in_for });
 
-/** Makes a test of each row: its title, what `bodyOf` turns into Lua, and the result. One HAProxy runs all rows. */
+/**
+ * Registers a test for each row: its title, the input that `bodyOf` turns into Lua, and the result. One HAProxy runs
+ * all rows.
+ */
 export const table = <Given>(title: string, bodyOf: (given: Given) => string, rows: [string, Given, unknown][]) =>
   describe(title, () => {
     let results: unknown[];
@@ -46,7 +49,7 @@ export const table = <Given>(title: string, bodyOf: (given: Given) => string, ro
   });
 
 export type Moment = Changes & { known?: Facts };
-/** The connections go to `east`, unless `known` says otherwise. */
+/** Connections go to `east` unless `known` overrides that. */
 export const knownAt = ({ known }: Moment) =>
   lua({ primary: east, highest: epoch(5, east), route: routeTo(east), ...known });
 export const steer = (moment: Moment) => `return rules.steer(${members(moment)}, ${knownAt(moment)}, ${now})`;

@@ -5,7 +5,7 @@ import { aSource, at, published, run, state } from './a-source.ts';
 
 const iso = (seconds: number): string => isoOf(at(seconds));
 
-/** A switchover without loss, during which writes waited for two seconds. */
+/** A lossless switchover during which writes were paused for two seconds. */
 export const move = (to: string, seconds: number, counter: number): RunRecord => {
   const from = to === west ? east : west;
   const arn = `arn:aws:states:${to}:111122223333:execution:failover:to-${to}`;

@@ -2,7 +2,7 @@ import { isoOf } from '../../report/format.ts';
 import type { Observed, RunRecord, Source } from '../../report/source.ts';
 import { east, endpointOf, west } from '../support/sessions.ts';
 
-/** All times are seconds after the loss of us-east-1. */
+/** All times are in seconds after us-east-1 went down. */
 export const at = (seconds: number): number => Date.parse('2026-11-23T12:00:00.000Z') + seconds * 1000;
 const iso = (seconds: number): string => isoOf(at(seconds));
 
@@ -35,7 +35,7 @@ const evidence = {
   target: { faults: [], lossBoundMs: 1000, recoveryPoint: at(-3) },
 };
 
-/** The state of the run at its end. */
+/** The run's final state. */
 export const state = {
   run: {
     datastore: 'sessions',
@@ -103,7 +103,7 @@ export const run: RunRecord = {
   ],
 };
 
-/** A failover as the report reads it from AWS, with changes. */
+/** Builds a failover as the report reads it from AWS, with optional overrides. */
 export const aSource = (changes: Partial<Source> = {}): Source => ({
   datastore: 'sessions',
   run,
@@ -128,7 +128,7 @@ export const aSource = (changes: Partial<Source> = {}): Source => ({
   ...changes,
 });
 
-/** What the clients and servers of a drill add to the report. */
+/** The data that a drill's clients and servers add to the report. */
 export const observed: Observed = {
   origin: { at: at(0), what: 'the loss of us-east-1' },
   happenings: [{ at: iso(0), until: iso(60), what: 'us-east-1 is cut off from everything', kind: 'trouble' }],

@@ -8,7 +8,7 @@ import { east, west } from '../support/sessions.ts';
 import { aGameDay, move } from './a-game-day.ts';
 import { aSource } from './a-source.ts';
 
-test('the report of a game day has the verdict, both moves and the criteria', () => {
+test('a game day report has the verdict, both moves and the criteria', () => {
   const { json } = reportOf(aGameDay());
   expect(Report.parse(json)).toMatchObject({
     kind: 'game day',
@@ -44,7 +44,7 @@ test('the report shows that the parameter changed and changed back', () => {
   });
 });
 
-test('the report of a switchover says that no write was lost, and who asked for it', () => {
+test('a switchover report states that no writes were lost, and who requested it', () => {
   const { json } = reportOf(aSource({ run: move(west, 10, 2) }));
   expect(json).toMatchObject({
     kind: 'switchover',
@@ -64,24 +64,27 @@ test('the report of a switchover says that no write was lost, and who asked for 
 test.each([
   [true, 'none'],
   [false, 'possible'],
-])('the failover in an outage is lossy, and the proof of the game day decides: %s', (isLossless, verdict) => {
-  const { run, others, ...rest } = aGameDay();
-  const [away, home] = others as [RunRecord, RunRecord];
-  const failover = {
-    ...away,
-    state: { ...Object(away.state), run: undefined },
-    output: { ...Object(away.output), outcome: 'lossy' },
-  };
-  const day = { ...run, output: { ...Object(run.output), outage: { end: 'Promoted', isLossless } } };
-  const { json } = reportOf({ ...rest, run: day, others: [failover, home] });
-  expect(json.loss.verdict).toBe(verdict);
-});
+])(
+  "the failover in an outage is lossy, so the game day's own verification determines the loss: %s",
+  (isLossless, verdict) => {
+    const { run, others, ...rest } = aGameDay();
+    const [away, home] = others as [RunRecord, RunRecord];
+    const failover = {
+      ...away,
+      state: { ...Object(away.state), run: undefined },
+      output: { ...Object(away.output), outcome: 'lossy' },
+    };
+    const day = { ...run, output: { ...Object(run.output), outage: { end: 'Promoted', isLossless } } };
+    const { json } = reportOf({ ...rest, run: day, others: [failover, home] });
+    expect(json.loss.verdict).toBe(verdict);
+  },
+);
 
 test.each([
   ['is published', promoted(), at(181)],
   ['is declined', heldAt(150, { fence: { loweredAt: at(160) } }), at(160)],
   ['has no known end', heldAt(150, { promotingSince: at(140) }), undefined],
-])('if the failover of a staged outage %s, the wait of clients is that of the pause', (_, held, until) => {
+])('if the failover in a staged outage %s, the client wait equals the pause', (_, held, until) => {
   const { run } = aGameDay();
   const state = { ...Object(run.state), movedAway: { isOver: true, execution: '', attempt: 1, held } };
   expect(stagedWaitOf({ ...run, state })?.until).toBe(until);

@@ -6,10 +6,10 @@ import { readMetrics } from '../../report/aws/read-cloudwatch.ts';
 import { west } from '../support/sessions.ts';
 import { at } from './a-source.ts';
 
-/** The values of each node, one for each minute. */
+/** Each node's values, one per minute. */
 type Nodes = Record<string, Record<string, number[]>>;
 
-/** The writes in each minute, of clusters in cluster mode by their host. ElastiCache shows no roles for those. */
+/** Returns the writes per minute for cluster-mode clusters, by host. ElastiCache does not report roles for those. */
 const writesOf = async (clusters: Record<string, Nodes>, hosts = Object.keys(clusters)): Promise<number[]> => {
   const nodes: Nodes = Object.assign({}, ...Object.values(clusters));
   const ReplicationGroups = Object.entries(clusters).map(([Address, own]) => ({
@@ -29,7 +29,7 @@ const writesOf = async (clusters: Record<string, Nodes>, hosts = Object.keys(clu
   return metrics.find(({ name }) => name === 'SetTypeCmds')?.points.map(({ value }) => value) ?? [];
 };
 
-test('writes count only on the node that was the primary of its shard at that time', async () => {
+test("writes only count on the node that was its shard's primary at the time", async () => {
   const one = {
     '0001-001': { SetTypeCmds: [10, 23], IsMaster: [1, 0] },
     '0001-002': { SetTypeCmds: [13, 20], IsMaster: [0, 1] },
@@ -42,7 +42,7 @@ test('replicas alone have no writes, and a minute without roles has no value', a
   expect(await writesOf({ one: { '001': { SetTypeCmds: [10, 20], IsMaster: [0] } } })).toEqual([0]);
 });
 
-test('the writes of a Region are those of all clusters that it published', async () => {
+test("a Region's writes include all the clusters that it published", async () => {
   const cluster = (id: string, SetTypeCmds: number[]): Nodes => ({ [id]: { SetTypeCmds, IsMaster: [1, 1] } });
   const clusters = { old: cluster('a', [7, 0]), spare: cluster('b', [0, 9]), other: cluster('c', [50, 50]) };
   expect(await writesOf(clusters, ['old', 'spare'])).toEqual([7, 9]);

@@ -4,9 +4,9 @@ import { verdictOf } from '../../report/compose/verdict.ts';
 import { outcome, state } from './a-source.ts';
 
 test.each([
-  ['one more member', { ...outcome, added: 1 }, 'us-west-2 took over from us-east-1'],
+  ['an additional member', { ...outcome, added: 1 }, 'us-west-2 took over from us-east-1'],
   ['an unknown outcome', { ...outcome, outcome: 'added' }, 'The run has finished'],
-])('a run of a newer stack is not reported as failed if its result has %s', (_, output, headline) => {
+])('a run from a newer stack is not reported as failed if its result has %s', (_, output, headline) => {
   const run = { name: 'one', region: 'us-west-2', workflow: 'failover', status: 'SUCCEEDED', startedAt: 0 } as const;
   const known = knownOf({ ...run, steps: [], state, output });
   expect(verdictOf(known, { loss: { verdict: 'possible' }, waits: [], requests: [] }).headline).toBe(headline);

@@ -8,7 +8,7 @@ import { aSource, at, observed } from './a-source.ts';
 
 const { json, html } = reportOf(aSource({ observed }));
 
-/** Replaces every text of the report, except words that the schema prescribes. */
+/** Replaces every string in the report, except values that the schema prescribes. */
 const replaced = (value: unknown, text: string): unknown => {
   if (Array.isArray(value)) return value.map((each) => replaced(each, text));
   if (typeof value === 'object' && value !== null)
@@ -16,7 +16,7 @@ const replaced = (value: unknown, text: string): unknown => {
   return typeof value === 'string' ? text : value;
 };
 
-test('text from AWS or from people cannot become HTML', () => {
+test('text from AWS or from users cannot inject HTML', () => {
   const hostile = `</style></title><script>alert(1)</script><img src=x onerror='alert(2)'>"&`;
   const { version, plots, happenings } = json;
   const texts = JSON.parse(JSON.stringify(replaced(json, hostile)));
@@ -41,7 +41,7 @@ test('text from AWS or from people cannot become HTML', () => {
   expect(page).not.toMatch(/="[^"]*"&/);
 });
 
-test('characters that reorder text are removed from names', () => {
+test('bidirectional control characters are removed from names', () => {
   const alarms = [{ name: 'safe\u202egnp.exe', region: 'us-west-2', at: at(40), to: 'ALARM' }];
   const report = reportOf(aSource({ alarms }));
   expect(JSON.stringify(report)).not.toContain('\u202e');
@@ -54,7 +54,7 @@ test.each([
   [{ observed }, 'Drill: '],
   [{ endpoint: 'http://127.0.0.1:4566' }, 'Sandbox: '],
   [{}, ''],
-])('the heading, the title and a ribbon on every page say whether the run was a rehearsal: %#', (changes, label) => {
+])('the heading, the title and a ribbon on every page show whether the run was a rehearsal: %#', (changes, label) => {
   const page = reportOf(aSource(changes)).html;
   const heading = `${label}us-west-2 took over from us-east-1`;
   expect(textOf(page, /<h1>(.*?)<\/h1>/).replaceAll('|', '')).toBe(heading);
@@ -62,18 +62,18 @@ test.each([
   expect(textOf(page, /<aside class="ribbon">(.*?)<\/aside>/)).toBe(label && `${label}AWS was simulated`);
 });
 
-test('the timeline has a legend of its colours, and an axis in one unit', () => {
+test('the timeline has a colour legend and an axis with a single unit', () => {
   expect(textOf(html, /<p class="legend">(.*?)<\/p>/)).toBe('|Outage or alarm||Run step||Change|');
   expect(textOf(html, /<div class="axis"[^>]*>(.*?)<\/div>/)).toBe('|0||+30 s||+60 s||+90 s|');
 });
 
-test('the page loads no resource and runs no script', () => {
+test('the page does not load any resources or run any scripts', () => {
   expect(html).not.toMatch(/<script|<iframe|@import|url\(|\bon\w+=/);
   const links = [...html.matchAll(/\b(?:src|href)="([^"]*)"/g)].map(([, target]) => target);
   expect(links).toEqual(['data:,']);
 });
 
-/** Converts a place in a picture to a time, from two points whose place and time are known. */
+/** Converts a position in a chart to a time, using two reference points. */
 const scaleBy = (a: { place: number; at: number }, b: { place: number; at: number }) => (place: number) =>
   a.at + ((place - a.place) * (b.at - a.at)) / (b.place - a.place);
 
@@ -93,7 +93,7 @@ test('each mark on the timeline is placed at its time', () => {
   }
 });
 
-/** How long an event that follows the run is drawn, by the scale of the run's own bar. */
+/** The drawn duration of an event that follows the run, on the scale of the run's own bar. */
 const barAfterRun = (kind: 'work' | 'trouble', seconds: number) => {
   const last = { at: isoOf(at(45)), until: isoOf(at(45 + seconds)), what: 'Last', kind };
   const run = { at: isoOf(at(0)), until: isoOf(at(45)), what: 'Run', kind: 'work' } as const;
@@ -102,7 +102,7 @@ const barAfterRun = (kind: 'work' | 'trouble', seconds: number) => {
   return { class: second?.[1], seconds: (45 * Number(second?.[2])) / Number(first?.[2]) };
 };
 
-test('a restart that outlasts the run is drawn in its whole length', () => {
+test('a restart that outlasts the run is drawn at its full length', () => {
   expect(barAfterRun('work', 206)).toEqual({ class: 'bar', seconds: expect.closeTo(206, 0) });
 });
 
@@ -110,7 +110,7 @@ test('an alarm that lasts for hours does not stretch the axis, and its bar shows
   expect(barAfterRun('trouble', 7200)).toMatchObject({ class: 'bar continues' });
 });
 
-test('a plot shows no writes for the minutes without data', () => {
+test('a plot does not show writes for minutes without data', () => {
   const points = [0, 1, 10, 11].map((minute) => ({ at: at(minute * 60), value: 5 }));
   const page = reportOf(aSource({ metrics: [{ name: 'SetTypeCmds', region: 'us-east-1', points }] })).html;
   expect(textOf(page, /<path class="stroke" d="([^"]+)"/).match(/M/g)).toHaveLength(2);
@@ -132,7 +132,7 @@ test('each curve passes through its data points', () => {
   }
 });
 
-test('a run of two days, measured every minute, makes a page of less than 1 MB', () => {
+test('a two-day run with per-minute metrics produces a page of less than 1 MB', () => {
   const points = Array.from({ length: 2 * 1440 }, (_, minute) => ({
     at: Date.parse(json.origin.at) + minute * 60_000,
     value: minute * 997,

@@ -10,7 +10,7 @@ import { aSource, at, observed, outcome, run, state } from './a-source.ts';
 
 const jsonOf = (changes: Parameters<typeof aSource>[0] = {}) => reportOf(aSource(changes)).json;
 
-test('the report of a failover begins with the new primary, the time without writes, and the possible loss', () => {
+test('a failover report begins with the new primary, the write downtime and the possible loss', () => {
   const report = jsonOf();
   expect(Report.parse(report)).toEqual(report);
   expect(report.verdict).toMatchObject({
@@ -32,12 +32,12 @@ test('the report of a failover begins with the new primary, the time without wri
   expect(report.simulated).toEqual([]);
 });
 
-test('without measurements of clients, times count from the first failed check, as on pages', () => {
+test('without client measurements, times are counted from the first failed check, as in pages', () => {
   const { origin } = jsonOf();
   expect(origin).toEqual({ at: '2026-11-23T12:00:08.000Z', what: 'the first failed health check' });
 });
 
-test('the wait in a switchover ends with the publication, though the run went on until the roles showed', () => {
+test('the wait in a switchover ends at publication, even though the run continued until the roles were reported', () => {
   const check = { ...state.check, isAhead: true };
   const switched = { ...state, run: { ...state.run, mode: 'switchover' }, check, branches: [{}, {}, check] };
   const { waits } = jsonOf({ run: { ...run, state: switched, output: { ...outcome, rtoMs: 11_000 } } });
@@ -45,7 +45,7 @@ test('the wait in a switchover ends with the publication, though the run went on
   expect(waits).toEqual([{ who: 'Clients', by: 'run', from, until }]);
 });
 
-test('measurements of clients replace the estimates of the run', () => {
+test("client measurements replace the run's estimates", () => {
   const { verdict, figures, simulated } = jsonOf({ observed, endpoint: 'http://127.0.0.1:4566' });
   expect(verdict.sentences).toEqual([
     'The drill failed 1 check.',
@@ -69,7 +69,7 @@ test('the report shows what each Region published before and after, and when it 
   expect(record?.after?.endpoint).toMatch(/usw2/);
 });
 
-test('each piece of evidence is marked as for the promotion, or as unknown', () => {
+test('each piece of evidence is marked as supporting the promotion or as unknown', () => {
   const { decision } = jsonOf();
   expect(decision?.evidence.map(({ weight }) => weight)).toEqual(['for', 'for', 'for', 'for', 'unknown', 'for', 'for']);
 });
@@ -89,7 +89,7 @@ test('the report shows the check right before the call, not the earlier one that
   expect(report.decision?.evidence.map(({ weight }) => weight)).not.toContain('against');
 });
 
-test('an approval that only stood in for a confirmation that is not configured is told as that', () => {
+test('an approval that only replaced an unconfigured confirmation is described as such', () => {
   const { evidence } = state.assessment;
   const confirmations = evidence.confirmations.filter(({ by }) => by === 'primaryApi');
   const objection = { guard: 'TooFewConfirmations', reason: 'the outage has 1 of 2 confirmations' };
@@ -113,7 +113,7 @@ test('if the check before the call was not recorded, the report says so', () => 
   expect(decision).toMatchObject({ reason: expect.stringContaining('was not recorded'), objections: [] });
 });
 
-test('if the check before the call stopped the run, the evidence for a promotion is not shown', () => {
+test('if the check before the call blocked the run, the evidence for a promotion is not shown', () => {
   const output = { ...outcome, outcome: 'held', heldBy: 'PlanChanged', reason: 'data arrives again' };
   expect(jsonOf({ run: { ...run, output } }).decision).toMatchObject({ reason: 'Data arrives again.', evidence: [] });
 });
@@ -131,7 +131,7 @@ const withDns = (dns: unknown, error?: typeof timedOut, dnsTarget?: string) =>
     }),
   );
 
-test('a failed change of the DNS record is a failed step, and its clients are told apart', () => {
+test('a failed DNS update is a failed step, and DNS clients are reported separately', () => {
   const { json, html } = withDns({ failed: timedOut }, timedOut);
   expect(json.happenings.filter(({ what }) => what.includes('DNS'))).toMatchObject([
     { what: 'The run cannot update the DNS record', detail: 'The request timed out.', isFailed: true },
@@ -144,13 +144,13 @@ test.each([
   [endpointOf(west), /now points to us-west-2/, 'changed after this run'],
   [endpointOf(east), /still had the old address/, 'the request timed out'],
   [undefined, /still had the old address/, 'the request timed out'],
-])('if the run left the DNS record, and it now points to %s, the report says %s', (target, words, about) => {
+])('if the run did not update the DNS record and it now points to %s, the report says %s', (target, words, about) => {
   const { verdict, published } = withDns({ failed: timedOut }, timedOut, target).json;
   expect(verdict.sentences.at(-1)).toMatch(words);
   expect(published.at(-1)?.after?.about).toBe(about);
 });
 
-test('if the run raised the flag, the report says when, and what its clients still waited for', () => {
+test('if the run raised the takeover flag, the report shows when, and what its clients still had to wait for', () => {
   const raised = {
     Error: 'DnsFailed',
     Cause: JSON.stringify({ errorMessage: '[FlagRaised] Route 53 did not respond' }),
@@ -161,7 +161,7 @@ test('if the run raised the flag, the report says when, and what its clients sti
   ]);
 });
 
-test('without a DNS record, no step changes one', () => {
+test('without a DNS record, there is no DNS step', () => {
   expect(withDns({ outcome: 'not-configured' }).html).not.toContain('DNS record');
 });
 
@@ -172,7 +172,7 @@ test('the step in which a run was stopped is not listed as done', () => {
   expect(report.happenings.filter(({ isFailed }) => isFailed)).toHaveLength(1);
 });
 
-test('a step has the error of its own branch, unless a repetition succeeded', () => {
+test("a step shows its own branch's error, unless a retry succeeded", () => {
   const error = { error: 'Oops', cause: 'why' };
   const steps = stepsIn(
     (
@@ -192,7 +192,7 @@ test('a step has the error of its own branch, unless a repetition succeeded', ()
   expect(steps.map((step) => step.error)).toEqual([undefined, { Error: 'Oops', Cause: 'why' }]);
 });
 
-test('the alarm and the promotion of another run stay out of the timeline', () => {
+test("another run's alarm and promotion are excluded from the timeline", () => {
   const alarms = [-300, -200].map((seconds, index) => ({
     name: 'earlier',
     region: west,
@@ -213,7 +213,7 @@ test.each([
   ['ThrottlingException', 'raw', 'AWS throttled the call'],
   ['InvalidParameterValueException', 'raw', 'AWS rejected the call (InvalidParameterValueException)'],
   ['Runtime.ExitError', 'raw', 'the error was Runtime.ExitError'],
-])('the error %s is told in plain words', (name, message, expected) => {
+])('the error %s is explained in plain words', (name, message, expected) => {
   expect(whyFailed({ Error: name, Cause: message })).toBe(expected);
   expect(whyUnread(Object.assign(new Error(message), { name }))).toBe(expected);
 });
@@ -222,12 +222,12 @@ test.each([
   ['held', 'This run changed nothing: a safety check stopped it'],
   ['planned', 'Dry run: nothing was changed'],
   ['adopted', 'us-west-2 was already the primary, and its endpoint is published'],
-])('the report of a run with the outcome %s mentions no lost writes', (word, headline) => {
+])('the report of a run with the outcome %s does not mention lost writes', (word, headline) => {
   const report = jsonOf({ run: { ...run, output: { ...outcome, outcome: word } } });
   expect(report).toMatchObject({ verdict: { headline }, figures: [], loss: { verdict: 'nothing-moved' } });
 });
 
-test('the report of a failed run names the error and the last step', () => {
+test('the report of a failed run shows the error and the last step', () => {
   const error = { Error: 'VerificationFailed', Cause: JSON.stringify({ errorMessage: 'no shard accepted a write' }) };
   const failed = { ...run, status: 'FAILED', output: undefined, state: { ...state, error } };
   expect(jsonOf({ run: failed }).loss).toMatchObject({ verdict: 'possible', from: 'us-east-1' });
@@ -242,14 +242,14 @@ test('the report of a failed run names the error and the last step', () => {
   });
 });
 
-test('data from an unknown version is left out, and the rest is reported', () => {
+test('data from an unknown version is omitted, and the rest is reported', () => {
   const foreign = { ...state, assessment: { ...state.assessment, evidence: { more: 'than we know' } } };
   const report = jsonOf({ run: { ...run, state: foreign } });
   expect(report.decision).toBeUndefined();
   expect(report.verdict.headline).toBe('us-west-2 took over from us-east-1');
 });
 
-test('for a run of the previous release, the report has only the outcome from the journal', () => {
+test('for a run from the previous release, the report only has the outcome from the journal', () => {
   const kept = { run: 'one', region: west, workflow: 'failover', endedAt: at(45), outcome: 'lossy' } as const;
   const report = jsonOf({ run: fromNote({ ...kept, reason: '', counts: true, kept: outcome }) });
   expect(report).toMatchObject({
@@ -271,7 +271,7 @@ test.each([
     { promotionError: { Error: 'PromotionRefused', Cause: 'not now' } },
     /^Its call to ElastiCache had failed: not now\.$/,
   ],
-])('the report of a failed run names the call that had no success: %j', (more, expected) => {
+])('the report of a failed run shows the call that did not succeed: %j', (more, expected) => {
   const { promotion: _, check: __, ...rest } = state;
   const failed = {
     ...run,
@@ -282,7 +282,7 @@ test.each([
   expect(jsonOf({ run: failed }).verdict.sentences.at(-1)).toMatch(expected);
 });
 
-test('the report names who approved what', () => {
+test('the report shows who approved what', () => {
   const answer = {
     action: 'promote',
     datastore: 'sessions',
@@ -296,7 +296,7 @@ test('the report names who approved what', () => {
   expect(report.people).toContainEqual({ who: 'bob', did: 'approved the promotion (name not verified): we lost it' });
 });
 
-test('a loss of unknown size says since when writes may be lost', () => {
+test('for a loss of unknown size, the report shows the time from which writes may be lost', () => {
   const loss = { verdict: 'possible', from: 'us-east-1', recoveryPoint: '2026-11-23T08:05:07.000Z' } as const;
   expect(lossLine(loss)).toMatch(/writes to us-east-1 since 08:05:07.* may be lost/);
 });

@@ -3,7 +3,10 @@ import { reportOf } from '../../report/main.ts';
 import type { Step } from '../../report/source.ts';
 import { aSource, at, run, state } from './a-source.ts';
 
-/** Another run asks after 12 s. Ada starts her own after 25 s, and leaves the reason as the page had it. */
+/**
+ * Another run requests approval after 12 s. Ada starts her own run after 25 s, without changing the page's placeholder
+ * reason.
+ */
 const reportAfter = (end: Partial<Step>) => {
   const manual = { ...state.run, trigger: 'manual', requestedBy: 'ada', reason: 'YOUR REASON' };
   const steps = [{ name: 'RequestApproval', from: at(12), ...end }];
@@ -33,18 +36,18 @@ test.each<[string, Partial<Step>, string]>([
     'An approver (“false alarm”) declined the failover to eu-central-1, 8 s after the request.',
   ],
   ['was declined afterwards', { to: at(300), error: declined }, 'An approval request went unanswered for 13 s.'],
-])("the report tells of another run's request that %s", (_, end, sentence) => {
+])("the report describes another run's request that %s", (_, end, sentence) => {
   const { json, html } = reportAfter(end);
   expect(json.verdict.sentences).toContain(`${sentence} ada started the failover.`);
   expect(json.happenings.map(({ what }) => what)).toContain('Another run in eu-central-1 waits for approval');
   expect(html).not.toContain('YOUR REASON');
 });
 
-test('a request that could not be sent is not blamed on people', () => {
+test('a request that could not be sent is not blamed on the operators', () => {
   expect(reportAfter({ to: at(13), error: { Error: 'ClaimLost' } }).html).not.toContain('approval');
 });
 
-test('the stages add up to the 46 s without writes', () => {
+test('the stages add up to the 46 s of write downtime', () => {
   expect(reportAfter({ to: at(20), error: declined }).json.stages?.map(({ what, ms }) => [what, ms / 1000])).toEqual([
     ['Noticing the outage', 12],
     ['Making sure that the outage is real', 9],

@@ -53,7 +53,7 @@ const restore: RunRecord = {
   },
 };
 
-test('the report of a restore has the age of the data, the missing keys, and the endpoint of clients', () => {
+test('a restore report shows the age of the data, the missing keys and the client endpoint', () => {
   const { json, html } = reportOf(aSource({ run: restore, alarms: [] }));
   expect(Report.parse(json)).toMatchObject({
     kind: 'restore',
@@ -69,7 +69,7 @@ test('the report of a restore has the age of the data, the missing keys, and the
   expect(html).toContain('10:00:10 UTC. Later writes are lost');
 });
 
-test('the report of a held restore says why it held, and mentions no loss', () => {
+test('the report of a held restore explains why it was held, and does not mention a loss', () => {
   const output = { ...Object(restore.output), outcome: 'held', reason: 'home serves clients', endpoint: undefined };
   expect(reportOf(aSource({ run: { ...restore, output } })).json).toMatchObject({
     verdict: { mark: 'quiet', sentences: ['Home serves clients.', expect.any(String)] },
@@ -81,7 +81,7 @@ test('the report of a held restore says why it held, and mentions no loss', () =
 test.each([
   [true, 'good', 'The restore test of sessions in us-west-2 passed'],
   [false, 'mixed', 'The restore test of sessions in us-west-2 passed: data not proven'],
-])('the report of a test has the measured RTO and RPO, and no loss', (isDataProven, mark, headline) => {
+])('a restore test report has the measured RTO and RPO, and no loss', (isDataProven, mark, headline) => {
   const measured = { rtoSeconds: 890, rpoSeconds: 7200, isDataProven };
   const output = { ...Object(restore.output), outcome: 'passed', asked: { test: true }, measured, endpoint: undefined };
   expect(reportOf(aSource({ run: { ...restore, output } })).json).toMatchObject({
@@ -98,7 +98,7 @@ test.each([
 const lost = { region: east, condition: 'unseen', detail: 'us-east-1 is not responding' };
 const downSince = isoOf(at(-290));
 
-/** The report of that restore, if it began with these facts, and ended with this result. */
+/** Builds the report for that restore, given these initial facts and this result. */
 const reportAfter = (facts: object, result: object = {}, changes: Partial<Source> = {}): Report => {
   const { restore: opened, ...state } = Object(restore.state);
   const run = {
@@ -110,7 +110,7 @@ const reportAfter = (facts: object, result: object = {}, changes: Partial<Source
   return Report.parse(reportOf(aSource({ alarms: [], ...changes, run })).json);
 };
 
-/** A Region with one service, whose restart is in this state since that time. */
+/** A Region with one service whose restart has been in this state since the given time. */
 const serviceIn = (region: string, state: 'rolling' | 'follows', seconds: number) => {
   const restart = { caches: ['sessions'], changedAt: isoOf(at(805)), state, at: isoOf(at(seconds)) };
   const note = {
@@ -123,7 +123,7 @@ const serviceIn = (region: string, state: 'rolling' | 'follows', seconds: number
   return { region, services: [{ cluster: 'production', service: 'web' }], note };
 };
 
-test('the time without writes lasts from the first failed check until the published endpoint accepted a write', () => {
+test('the write downtime lasts from the first failed check until the published endpoint accepted a write', () => {
   expect(reportAfter({ inUse: lost, downSince })).toMatchObject({
     origin: { at: downSince },
     verdict: {
@@ -139,14 +139,14 @@ test('the time without writes lasts from the first failed check until the publis
   });
 });
 
-test('it includes the restart of the ECS services, but not of those in the lost Region', () => {
+test('the downtime includes the ECS service restarts, except in the lost Region', () => {
   const services = [serviceIn(west, 'follows', 1010), serviceIn(east, 'follows', 9000)];
   const { figures, stages = [] } = reportAfter({ inUse: lost, downSince }, {}, { services });
   expect(figures[0]).toMatchObject({ value: '21 min 40 s', besides: { value: '18 min 20 s' } });
   expect(stages.at(-1)).toMatchObject({ what: 'Restarting the ECS services', ms: 200_000 });
 });
 
-test('it says that it lacks the restart, as long as one service has not followed', () => {
+test('the downtime is marked as excluding the restart while any service still has the old endpoint', () => {
   const services = [serviceIn(west, 'follows', 1010), serviceIn(east, 'rolling', 820)];
   expect(reportAfter({ inUse: { ...lost, condition: 'dead' }, downSince }, {}, { services }).figures[0]).toMatchObject({
     value: '18 min 20 s',
@@ -154,7 +154,7 @@ test('it says that it lacks the restart, as long as one service has not followed
   });
 });
 
-test('it is not claimed for the clients of a DNS record that was not changed', () => {
+test('no downtime is claimed for the clients of a DNS record that was not updated', () => {
   const { verdict, waits } = reportAfter({ inUse: lost, downSince }, { degraded: ['the DNS record was not changed'] });
   expect(verdict.sentences[0]).toMatch(/DNS clients waited longer/);
   expect(waits).toMatchObject([{ who: 'Clients that read Parameter Store' }]);
@@ -165,7 +165,7 @@ test('an outage whose start was not recorded has only a lower bound', () => {
   expect([figures[0]?.value, waits, stages]).toEqual(['at least 13 min 20 s', [], []]);
 });
 
-test('a cluster with the host of its predecessor ends the outage as soon as it is available', () => {
+test('a cluster with the same host as its predecessor ends the outage as soon as it is available', () => {
   const run = { ...restore, steps: [{ name: 'CheckCluster', from: at(499), to: at(500) }, ...restore.steps.slice(-1)] };
   const versions = { [west]: [{ version: 1, at: at(-900), value: JSON.stringify(published(west, 1)) }] };
   const facts = { inUse: { ...lost, region: west, condition: 'dead' }, downSince };
@@ -173,7 +173,7 @@ test('a cluster with the host of its predecessor ends the outage as soon as it i
   expect(waits).toMatchObject([{ until: isoOf(at(500)) }]);
 });
 
-test('a restore that only the journal remembers counts until its end', () => {
+test('a restore that is only recorded in the journal counts until its end', () => {
   const { stages } = reportAfter({ inUse: lost, downSince }, {}, { run: { ...restore, steps: [] } });
   expect(stages).toMatchObject([{ ms: 300_000 }, { what: 'Restoring the cache', ms: 890_000 }]);
 });
@@ -187,8 +187,14 @@ test.each([
   ['a test', { inUse: lost, test: true }, 'yielded', undefined, /^It was/],
   ['a dry run', { inUse: lost, dryRun: true }, 'planned', undefined, /^It was/],
   ['a cache that failed during the run', served, 'restored', 'not known', /^About/],
-  ['a run beside another one', { inUse: lost, downSince, isBesideRun: true }, 'restored', 'not known', /unreachable/],
-])('the report of %s claims no time without writes', (_, facts, outcome, value, sentence) => {
+  [
+    'a run concurrent with another',
+    { inUse: lost, downSince, isBesideRun: true },
+    'restored',
+    'not known',
+    /unreachable/,
+  ],
+])('the report of %s does not claim any write downtime', (_, facts, outcome, value, sentence) => {
   const { figures, waits, verdict } = reportAfter(facts, { outcome });
   expect([figures[0]?.value, waits, verdict.sentences[0]]).toEqual([value, [], expect.stringMatching(sentence)]);
 });

@@ -16,7 +16,7 @@ const commandsFor = (config: Config): string => {
   );
 };
 
-test('a sandbox with only backups suggests commands for its cache, and none for a datastore', () => {
+test('a sandbox with only backups suggests cache commands but no datastore commands', () => {
   const commands = commandsFor({ ...configOf('backups'), datastores: {} });
   expect(commands).toContain('--name /failover/catalog/endpoint');
   expect(commands).not.toMatch(/undefined|global-replication|switchover/);

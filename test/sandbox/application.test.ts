@@ -14,7 +14,7 @@ import { eventually } from '../support/eventually.ts';
 
 const listed = withService(demo, 'sessions');
 
-test('the default variables name the host that the cache has, and a password only if it has one', async () => {
+test("the default variables contain the cache's host, and a password only if it has one", async () => {
   const secured = withService(await playedConfig({ tls: true, clusterMode: true }), 'catalog');
   expect(planOf(listed, {})).toMatchObject({
     services: ['us-east-1', 'us-west-2'].map((region) => ({
@@ -56,7 +56,7 @@ test.each([
   [{ run: ' ' }, /^--run expects the command/],
   [{ run: undefined, env: ['A=port'] }, /add --run/],
   [{ run: undefined, 'no-peering': true }, /^--no-peering .* add --run/],
-])('with a configuration of the user, %j gets one line', (flags, line) => {
+])("with a user's configuration, %j produces a one-line error", (flags, line) => {
   const read = () => rehearsalOf(listed, { run: 'app', isDemo: false, ...flags });
   expect(read).toThrow(UsageError);
   expect(read).toThrow(line);
@@ -70,7 +70,7 @@ test.each([
   [`redis://${inEast}:6379`, 'us-west-2', 'redis://no-peering.invalid:6379'],
   [`redis://gone-${inEast}:6379`, undefined, 'redis://deleted-cluster.invalid:6379'],
   ['us-east-1', 'us-west-2', 'us-east-1'],
-])('for %s, a task that reaches only %s gets %s', (value, onlyIn, expected) => {
+])('for %s, a task that can only reach %s gets %s', (value, onlyIn, expected) => {
   const addresses = new Map(Object.entries({ [inEast]: '127.0.1.1', [inWest]: '127.0.2.1' }));
   expect(withAddresses({ value }, { addresses, onlyIn })).toEqual({ value: expected });
 });
@@ -83,9 +83,9 @@ test.each([
   ['services', listed, {}, real, [/assumes that your VPCs are connected.* use --run with --no-peering/]],
   ['a command', listed, { run: 'app' }, {}, [/assumes that your VPCs are connected.* add --no-peering/]],
   ['an inherited URL', listed, alone, real, [cutOff, /^Your command inherits REDIS_URL .* --env REDIS_URL=url/]],
-  ['an inherited URL beside another', listed, { ...alone, env: ['URL=url'] }, real, [cutOff, /inherits REDIS_URL/]],
+  ['an inherited URL alongside another', listed, { ...alone, env: ['URL=url'] }, real, [cutOff, /inherits REDIS_URL/]],
   ['an inherited URL that is replaced', listed, { ...alone, env: ['REDIS_URL=url'] }, real, [cutOff]],
-])('what the start says with %s, without any inherited value', (_, config, flags, inherited, expected) => {
+])('the startup warnings for %s do not reveal any inherited value', (_, config, flags, inherited, expected) => {
   const said = cautionsOf(config, flags, inherited);
   expect(said).toMatchObject(expected.map((words) => ({ text: expect.stringMatching(words) })));
   expect(JSON.stringify(said)).not.toMatch(/secret|real\.example/);
@@ -98,13 +98,13 @@ const started = async (command: string) => {
   return { ...group, lines };
 };
 
-test('what a command leaves behind ends with it', async () => {
+test("a command's leftover processes are stopped with it", async () => {
   const { ended, lines } = await started('sleep 600 & echo $!; exit 3');
   expect(await ended).toBe('status 3');
   await eventually(() => !isAlive(Number(lines[0])));
 });
 
-test('a child of the shell may finish its work at SIGTERM, also if its Region was dark', async () => {
+test('a child of the shell can finish its work after SIGTERM, even if its Region was unreachable', async () => {
   const child = `trap 'sleep 0.1; echo done; exit' TERM; echo ready; while :; do sleep 0.05; done`;
   const { signal, stop, lines } = await started(`sh -c "${child}" 2>/dev/null; true`);
   signal('SIGSTOP');
@@ -112,11 +112,8 @@ test('a child of the shell may finish its work at SIGTERM, also if its Region wa
   expect(lines).toEqual(['ready', 'done']);
 });
 
-test.each(['serverless', 'node'] as const)(
-  'the demo as %s is valid, and has the hash of what is deployed',
-  async (cacheKind) => {
-    const config = await playedConfig({ cacheKind, tls: true });
-    expect(config.backups?.catalog?.kind).toBe(cacheKind);
-    expect(configurationHash(defineConfig(Object(config)))).toBe(configurationHash(config));
-  },
-);
+test.each(['serverless', 'node'] as const)('the demo as %s is valid and has the deployed hash', async (cacheKind) => {
+  const config = await playedConfig({ cacheKind, tls: true });
+  expect(config.backups?.catalog?.kind).toBe(cacheKind);
+  expect(configurationHash(defineConfig(Object(config)))).toBe(configurationHash(config));
+});

@@ -10,7 +10,7 @@ const home = { region: 'us-east-1', id: 'catalog' };
 const delays = { snapshot: 60_000, exportSnapshot: 30_000, createCluster: 300_000 };
 const content = { plain: 'kept', 'with an end': 'kept too' };
 
-/** A bucket policy that allows ElastiCache of a Region everything. */
+/** A bucket policy that gives ElastiCache in a Region full access. */
 const letIn = (region: string) => ({
   Statement: {
     Effect: 'Allow',
@@ -20,10 +20,7 @@ const letIn = (region: string) => ({
   },
 });
 
-/**
- * A cache in us-east-1 over the model of Redis, and a bucket in each of us-east-1 and us-west-2, without replication
- * between them.
- */
+/** A cache in us-east-1 on the Redis model, with one bucket in us-east-1 and one in us-west-2 that do not replicate. */
 const cacheToBackUp = ({
   shards = 1,
   behaviour = {},
@@ -58,7 +55,7 @@ const cacheToBackUp = ({
     snapshot,
     take,
     toBucket,
-    /** Takes and exports a backup, and puts its files into the other Region's bucket. */
+    /** Takes and exports a backup, and copies its files to the other Region's bucket. */
     backUp: async () => {
       await take();
       await clock.advance(60_000);
@@ -104,7 +101,7 @@ test('a snapshot is taken, exported to S3, and restored in the other Region unde
   expect(redis.truth.takesWrites(restored)).toBe(true);
 });
 
-test('with cluster mode, an export has a file for each shard, and a restore puts every key into its slot', async () => {
+test('in cluster mode, an export has one file per shard, and a restore puts every key into its slot', async () => {
   const { clock, redis, west, backUp } = cacheToBackUp({ shards: 2 });
   const SnapshotArns = await backUp();
   const AutomaticFailoverEnabled = true;
@@ -116,7 +113,7 @@ test('with cluster mode, an export has a file for each shard, and a restore puts
   expect(Object.keys(content).map((key) => redis.truth.has(restored, key))).toEqual([true, true]);
 });
 
-test('an export is refused if the bucket is missing, in another Region, not writable, or already has the file', async () => {
+test('an export is rejected if the bucket is missing, in another Region, not writable, or already has the file', async () => {
   const { clock, s3, take, toBucket, backUp } = cacheToBackUp();
   await take();
   await clock.advance(60_000);
@@ -131,7 +128,7 @@ test('an export is refused if the bucket is missing, in another Region, not writ
   await expect(backUp()).rejects.toMatchObject({ code: 'SnapshotAlreadyExistsFault' });
 });
 
-test('a restore fails if the file is no backup, or if AWS has no capacity', async () => {
+test('a restore fails if the file is not a backup or AWS has no capacity', async () => {
   const { clock, s3, west, status } = cacheToBackUp({ behaviour: { soldOut: ['cache.r7g.large'] } });
   const key = { bucket: 'backups-us-west-2', key: 'a' };
   const SnapshotArns = ['arn:aws:s3:::backups-us-west-2/a'];
@@ -150,7 +147,7 @@ test('a restore fails if the file is no backup, or if AWS has no capacity', asyn
   expect(await west('DescribeEvents', {})).toMatchObject({ Events: [{ SourceIdentifier: 'restored-001' }] });
 });
 
-test('on request, an unknown snapshot is an empty list, and only the node shows that it makes one', async () => {
+test('optionally, an unknown snapshot returns an empty list, and only the node reports that it is snapshotting', async () => {
   const behaviour = { unknownSnapshot: 'empty', groupDuringNodeSnapshot: 'available' } as const;
   const { call, snapshot, take } = cacheToBackUp({ behaviour });
   expect(await snapshot()).toEqual([]);
@@ -173,7 +170,7 @@ test('a node allows 20 snapshots in 24 hours, including deleted ones', async () 
   await take();
 });
 
-test('a snapshot makes no progress while its Region is dark, and continues afterwards', async () => {
+test('a snapshot makes no progress while its Region is unreachable, and continues afterwards', async () => {
   const { clock, network, take, snapshot } = cacheToBackUp();
   await take();
   network.blackout('us-east-1');

@@ -43,7 +43,7 @@ const world = async (cache: object = {}) => {
   return { call: callService(elasticache.service), client, port, s3, redis };
 };
 
-test('a restored cache has the data of the backup, with the same expiry times', async () => {
+test("a restored cache has the backup's data, with the same expiry times", async () => {
   const { call, client, port, s3 } = await world();
   const cache = client('catalog');
   await cache.set('plain', 'kept');
@@ -82,7 +82,7 @@ test('a restored cache has the data of the backup, with the same expiry times', 
   await eventually(async () => (await nodes()).includes('restore-failed'));
 }, 60_000);
 
-test('a dead cluster can be deleted, although its final snapshot fails', async () => {
+test('a dead cluster can be deleted even though its final snapshot fails', async () => {
   const { call, redis } = await world();
   await redis.serversOf(home)?.kill('catalog-001');
   await call('DeleteReplicationGroup', { ReplicationGroupId: 'catalog', FinalSnapshotIdentifier: 'final' });
@@ -90,7 +90,7 @@ test('a dead cluster can be deleted, although its final snapshot fails', async (
   expect(await call('DescribeSnapshots', {})).toMatchObject({ Snapshots: [{ SnapshotStatus: 'failed' }] });
 });
 
-test('a serverless cache refuses KEYS, and an IAM token that is not for it', async () => {
+test('a serverless cache rejects KEYS, and an IAM token for another cache', async () => {
   const { redis, port } = await world({ kind: 'serverless', tls: true, login: { password: 'other', iamUser: 'app' } });
   const [host = ''] = redis.names().values();
   const asUser = async (password: string, command: string, ...words: string[]) => {
@@ -111,7 +111,7 @@ test('a serverless cache refuses KEYS, and an IAM token that is not for it', asy
   await expect(asUser(token.replace('catalog', 'other'), 'DBSIZE')).rejects.toThrow('WRONGPASS');
 });
 
-test('if one cache cannot start, the failure waits for the others, so that the caller can stop them', async () => {
+test('if one cache cannot start, the error waits for the others, so that the caller can stop them', async () => {
   const { port } = await world();
   const started: (readonly string[])[] = [];
   const starting = startWorldRedis({

@@ -3,7 +3,7 @@ import { AdjustableClock } from '../../sandbox/clock.ts';
 
 const minute = 60_000;
 
-test('moving the clock forward runs every due timer at once, in order', () => {
+test('advancing the clock runs every due timer immediately, in order', () => {
   const clock = new AdjustableClock();
   const happened: string[] = [];
   clock.after(2 * minute, () => happened.push('second'));
@@ -16,7 +16,7 @@ test('moving the clock forward runs every due timer at once, in order', () => {
   cancelLast();
 });
 
-test('a cancelled timer never fires, even if the clock moves forward', () => {
+test('a cancelled timer never fires, even if the clock advances', () => {
   const clock = new AdjustableClock();
   const happened: string[] = [];
   clock.after(minute, () => happened.push('cancelled'))();
@@ -26,7 +26,7 @@ test('a cancelled timer never fires, even if the clock moves forward', () => {
   expect(happened).toEqual([]);
 });
 
-test('the clock knows when the next timer is due', () => {
+test('the clock reports when the next timer is due', () => {
   const clock = new AdjustableClock();
   expect(clock.nextDue()).toBeUndefined();
   const cancels = [3, 1, 2].map((minutes) => clock.after(minutes * minute, () => {}));
@@ -46,11 +46,11 @@ test('a timer that is due in a month does not fire now', async () => {
   cancel();
 });
 
-test('no callback runs before the clock shows its time', async () => {
+test('no callback runs before the clock reaches its due time', async () => {
   const clock = new AdjustableClock();
   const due = clock.now() + 5;
   const calledAt = new Promise<number>((resolve) => clock.after(5, () => resolve(clock.now())));
-  // The machine's timer is now ahead of the clock, as it can be by a millisecond.
+  // The system timer is now ahead of the clock, which can happen by up to a millisecond.
   clock.lead[0] = -200;
   expect(await calledAt).toBeGreaterThanOrEqual(due);
 });

@@ -11,7 +11,7 @@ import { createSchedules, type SchedulesDependencies, timesOfDayMs } from '../..
 import { account, targetsForTest } from '../support/deploy-targets.ts';
 import { manualClock } from '../support/manual-clock.ts';
 
-/** Writes a cloud assembly of one stack called `app`, with one asset `code.zip`, and deploys it. */
+/** Writes a cloud assembly with one stack named `app` and one asset `code.zip`, and deploys it. */
 const deploy = async (template: object, targets: Targets = targetsForTest()) => {
   const directory = mkdtempSync(join(tmpdir(), 'assembly-'));
   const file = (name: string, content: unknown) => writeFileSync(join(directory, name), JSON.stringify(content));
@@ -106,7 +106,7 @@ test.each([
   [{ 'Fn::Transform': {} }, 'Fn::Transform is not supported'],
   [{ 'Fn::Select': [3, ['a']] }, 'Fn::Select has no item'],
 ])(
-  'the role name %j fails with one line that names the stack, the logical id and the type',
+  'the role name %j fails with one line that includes the stack, the logical id and the type',
   async (RoleName, words) => {
     const Other = role('lambda.amazonaws.com', { RoleName: 'other' });
     const failure = deploy({ Resources: { Role: Other, Bad: role('lambda.amazonaws.com', { RoleName }) } });
@@ -141,7 +141,7 @@ test('a function gets its code, its defaults and its role', async () => {
   });
 });
 
-test('the tags and the boundary of a configuration do not stop a deployment', async () => {
+test("a configuration's tags and permissions boundary do not block a deployment", async () => {
   const Tags = [{ Key: 'team', Value: 'payments' }];
   const Targets = [{ Id: 'one', Arn: `arn:aws:lambda:us-east-1:${account}:function:f`, Input: '{}' }];
   const { resources } = await deploy({
@@ -154,7 +154,7 @@ test('the tags and the boundary of a configuration do not stop a deployment', as
   expect(resources).toHaveLength(3);
 });
 
-test('inline, attached and managed policies all grant to their role', async () => {
+test('inline, attached and managed policies all grant permissions to their role', async () => {
   const targets = targetsForTest();
   const document = (Action: string) => ({ Statement: [{ Effect: 'Allow', Action, Resource: '*' }] });
   const Properties = { PolicyName: 'p', Roles: [{ Ref: 'Role' }], PolicyDocument: document('sns:Publish') };
@@ -237,7 +237,7 @@ const scheduled = (mode: SchedulesDependencies['mode'], more: Partial<SchedulesD
   return { schedules, spec, clock, history, network, payloads };
 };
 
-test('a bucket replicates to another one, and its policy can admit ElastiCache', async () => {
+test('a bucket replicates to another bucket, and its policy can allow ElastiCache', async () => {
   const elasticache = { Service: 'us-east-1.elasticache-snapshot.amazonaws.com' };
   const versioned = { VersioningConfiguration: { Status: 'Enabled' } };
   const allowed = { Effect: 'Allow', Principal: elasticache, Action: 's3:PutObject', Resource: 'arn:aws:s3:::home/*' };
@@ -272,7 +272,7 @@ test('a bucket replicates to another one, and its policy can admit ElastiCache',
   await expect(deploy({ Resources: bare })).rejects.toThrow('both buckets must exist and be versioned');
 });
 
-test('a schedule that fires late tells its target the time for which it was planned', async () => {
+test('a schedule that fires late passes the scheduled time to its target', async () => {
   const { schedules, spec, clock, payloads } = scheduled('running', { lateMs: () => 42_000 });
   schedules.add({ ...spec, input: '<aws.scheduler.scheduled-time>' });
   schedules.start();
@@ -280,7 +280,7 @@ test('a schedule that fires late tells its target the time for which it was plan
   expect(Date.parse(payloads[1] ?? '') - Date.parse(payloads[0] ?? '')).toBe(60_000);
 });
 
-test('a daily schedule first runs a day after the world started', async () => {
+test('a daily schedule first runs a day after the sandbox starts', async () => {
   const { schedules, spec, clock, payloads } = scheduled('running');
   schedules.add({ ...spec, everyMs: 86_400_000 });
   schedules.start();
@@ -290,7 +290,7 @@ test('a daily schedule first runs a day after the world started', async () => {
   expect(payloads).toHaveLength(1);
 });
 
-test('a cron expression fires at its times of each day, and not at the start', async () => {
+test('a cron expression fires at its times each day, and not at startup', async () => {
   const { schedules, spec, clock, payloads } = scheduled('running');
   const times = { everyMs: Number.POSITIVE_INFINITY, timesOfDayMs: timesOfDayMs('cron(30 3,15 * * ? *)') };
   schedules.add({ ...spec, ...times, input: '<aws.scheduler.scheduled-time>' });
@@ -300,7 +300,7 @@ test('a cron expression fires at its times of each day, and not at the start', a
   expect(timesOfDayMs('cron(0 10 ? * TUE#1 *)')).toBeUndefined();
 });
 
-test('schedules run once, or in every period until they are stopped, or never', async () => {
+test('schedules run once, in every period until they are stopped, or never', async () => {
   const countAfterThreeMinutes = async (mode: SchedulesDependencies['mode']) => {
     const { schedules, clock, payloads } = scheduled(mode);
     schedules.start();

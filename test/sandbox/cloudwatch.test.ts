@@ -18,7 +18,7 @@ const region = 'us-west-2';
 const lambdaArn = `arn:aws:lambda:${region}:${account}:function:receive-alarm`;
 const topicArn = `arn:aws:sns:${region}:${account}:failover`;
 
-/** CloudWatch under a manual clock, and everything that its alarms delivered. */
+/** CloudWatch under a manual clock, with everything that its alarms have delivered. */
 const cloudwatchBench = () => {
   const clock = manualClock(Date.parse('2026-11-23T07:50:00Z'));
   const history = new History(clock);
@@ -45,7 +45,7 @@ const cloudwatchBench = () => {
       AlarmNames: [name],
       AlarmTypes: ['MetricAlarm', 'CompositeAlarm'],
     });
-    // The alarm is of one kind or the other.
+    // The alarm is either a metric alarm or a composite alarm.
     return [MetricAlarms, CompositeAlarms].flat()[0];
   };
 
@@ -95,7 +95,7 @@ test('an alarm performs its actions once, on the transition', async () => {
   expect(changes(bench)).toEqual(['INSUFFICIENT_DATA -> ALARM', 'ALARM -> OK']);
 });
 
-test('a forced metric alarm performs its actions, and returns to its real state at the next evaluation', async () => {
+test('a metric alarm with a forced state performs its actions, and returns to its real state at the next evaluation', async () => {
   const bench = cloudwatchBench();
   await bench.call('PutMetricAlarm', alarm('lag'));
   await live(bench, [5]);
@@ -108,7 +108,7 @@ test('a forced metric alarm performs its actions, and returns to its real state 
   expect(changes(bench)).toEqual(['INSUFFICIENT_DATA -> OK', 'OK -> ALARM', 'ALARM -> OK']);
 });
 
-test('alarms with high resolution are evaluated every 10 s, and others every 60 s', async () => {
+test('high-resolution alarms are evaluated every 10 s, and others every 60 s', async () => {
   const bench = cloudwatchBench();
   await bench.call('PutMetricAlarm', alarm('fast'));
   await bench.call('PutMetricAlarm', alarm('slow', { Period: 60 }));
@@ -144,7 +144,7 @@ test.each([
   ['- - - - X', 2, ['INSUFFICIENT_DATA', 'keep', 'ALARM', 'OK']],
   ['- - - X -', 2, ['INSUFFICIENT_DATA', 'keep', 'ALARM', 'OK']],
   ['- - - X 0', 1, ['OK', 'OK', 'OK', 'OK']],
-])('an alarm on 3 of 3 data points reads "%s" with %d missing points filled in, as %j', (row, filled, states) => {
+])('an alarm on 3 of 3 data points evaluates "%s", with %d missing points filled in, as %j', (row, filled, states) => {
   const range = row.split(' ').map((point) => (point === '-' ? undefined : point === 'X'));
   const judged = treatments.map((treatMissingData) => judge(range, { m: 3, n: 3, treatMissingData }));
   expect(judged.map(({ state }) => state)).toEqual(states);
@@ -171,7 +171,7 @@ const step = async ({ put, clock, evaluateNow }: Bench, values: Readonly<Record<
   evaluateNow();
 };
 
-test('a composite alarm follows its children, and acts once', async () => {
+test('a composite alarm follows its children and acts once', async () => {
   const bench = await primaryDown();
   await step(bench, { data: 1, reach: 1 });
   expect(bench.invocations).toHaveLength(0);
@@ -189,11 +189,16 @@ test('a composite alarm follows its children, and acts once', async () => {
 });
 
 test.each<[rule: string, lag: number[], suppressed: number[], sent: string[]]>([
-  ['acts when its wait is over', [11, 11, 11, 11], [], ['ALARM']],
+  ['acts when its wait period ends', [11, 11, 11, 11], [], ['ALARM']],
   ['does not act before', [11, 11, 11], [], []],
   ['discards the action of a state that has ended', [11, 11, 5, 5, 5, 5], [], ['OK']],
   ['waits for as long as its suppressor is in ALARM', [11, 11, 11, 11, 11], [1, 2, 3, 4], []],
-  ['acts an extension after its suppressor has ended', [11, 11, 11, 11, 11, 11, 11], [1, 2, 3, 4], ['ALARM']],
+  [
+    'acts one extension period after its suppressor leaves ALARM',
+    [11, 11, 11, 11, 11, 11, 11],
+    [1, 2, 3, 4],
+    ['ALARM'],
+  ],
 ])('a composite alarm with a suppressor %s', async (_, lag, suppressed, sent) => {
   const bench = cloudwatchBench();
   const silent = { AlarmActions: [], OKActions: [] };
@@ -217,7 +222,7 @@ test.each<[rule: string, lag: number[], suppressed: number[], sent: string[]]>([
 
 test.each<[rule: string, values: (number | undefined)[], changed: string[]]>([
   ['is not evaluated without data', Array(5).fill(undefined), []],
-  ['is evaluated when its warm-up is over', Array(6).fill(undefined), ['INSUFFICIENT_DATA -> ALARM']],
+  ['is evaluated when its warm-up ends', Array(6).fill(undefined), ['INSUFFICIENT_DATA -> ALARM']],
   ['is evaluated as soon as it has data', [undefined, 5], ['INSUFFICIENT_DATA -> OK']],
 ])('a new alarm with a warm-up %s', async (_, values, changed) => {
   const bench = cloudwatchBench();
@@ -227,7 +232,7 @@ test.each<[rule: string, values: (number | undefined)[], changed: string[]]>([
   expect(changes(bench)).toEqual(changed);
 });
 
-test('a forced composite alarm keeps its state until a child changes', async () => {
+test('a composite alarm keeps a forced state until a child changes', async () => {
   const bench = await primaryDown();
   await step(bench, { data: 1, reach: 1 });
   await bench.call('SetAlarmState', { AlarmName: 'primary-down', StateValue: 'ALARM', StateReason: 'a drill' });
@@ -255,13 +260,13 @@ test.each([
   expect(holds(parseAlarmRule(text), (name) => statesOfAlarms[name as 'a'])).toBe(expected);
 });
 
-test('Lambda gets an event of a metric alarm with every documented key', async () => {
+test('Lambda receives a metric alarm event with every documented key', async () => {
   const bench = cloudwatchBench();
   await bench.call('PutMetricAlarm', alarm('lag', { AlarmDescription: 'GD lag' }));
   await live(bench, [14.2]);
   const alarmArn = 'arn:aws:cloudwatch:us-west-2:111122223333:alarm:lag';
   expect(bench.invocations).toMatchObject([{ functionArn: lambdaArn, alarmArn, region }]);
-  // The event is sent as JSON, so it must survive JSON.
+  // The event is sent as JSON, so it must survive a JSON round trip.
   const event: CloudWatchAlarmEvent = JSON.parse(JSON.stringify(bench.invocations[0]?.event));
   expect(event).toEqual({
     source: 'aws.cloudwatch',
@@ -316,7 +321,7 @@ test('the history lists state changes of metric alarms, and of composite alarms 
   expect(await call('DescribeAlarmHistory', { AlarmTypes: ['CompositeAlarm'] })).toEqual({ AlarmHistoryItems: [] });
 });
 
-test('composite alarms are hidden from a caller who may not describe all alarms', async () => {
+test('composite alarms are hidden from a caller that is not allowed to describe all alarms', async () => {
   const { call } = await primaryDown();
   const AlarmTypes = ['MetricAlarm', 'CompositeAlarm'];
   expect(await call('DescribeAlarms', { AlarmTypes })).toMatchObject({ CompositeAlarms: { length: 1 } });
@@ -348,7 +353,7 @@ test('statistics combine single values, values with counts and statistic sets', 
   expect(MetricDataResults).toMatchObject([56, 8, 7, 0.5, 30].map((value) => ({ Values: [value] })));
 });
 
-test('people find a metric by one of its dimensions, and read its statistics with their unit', async () => {
+test('a user can find a metric by one of its dimensions and read its statistics with their unit', async () => {
   const { call } = cloudwatchBench();
   const lag = (Value: string) => ({ MetricName: 'lag', Dimensions: [{ Name: 'Datastore', Value }] });
   const MetricData = [1, 3].map((Value) => ({ ...lag('sessions'), Value, Unit: 'Seconds' }));

@@ -25,7 +25,7 @@ const closing: (() => unknown)[] = [];
 let port = 0;
 let redis: RedisServers;
 
-// The servers need two seconds to start, so the tests share them. Each test ends with `east` as the primary.
+// The servers take two seconds to start, so the tests share them. Each test ends with `east` as the primary.
 beforeAll(async () => {
   port = await freePort();
   const content = Object.fromEntries(keysOf('first').map((key) => [key, 'stored']));
@@ -53,7 +53,7 @@ const kept = <Client extends Redis | Cluster>(client: Client) => {
 const nodeAt = (member: Member, last = 1, more = {}) =>
   kept(new Redis({ ...addressOf(member, last), ...access(), ...more }));
 
-/** An ordinary client that has just started, and knows only the configuration endpoint. */
+/** A newly started standard client that only has the configuration endpoint. */
 const clientOf = (member: Member) =>
   kept(new Cluster([addressOf(member)], { maxRedirections: 2, clusterRetryStrategy: null, redisOptions: access() }));
 
@@ -62,7 +62,7 @@ const write = (member: Member, name: string) => {
   return Promise.all(keysOf(name).map((key) => client.set(key, 'stored')));
 };
 
-/** Reads each shard at the node that the Region names as its owner, as the functions do. */
+/** Reads each shard from the node that the Region reports as its owner, as the functions do. */
 const read = async (member: Member, name: string) => {
   const slots = (await nodeAt(member).cluster('SLOTS')).toSorted(([a], [b]) => a - b);
   return Promise.all(
@@ -79,7 +79,7 @@ const moveTo = async (primary: Member) => {
   for (const other of clusters) if (other !== primary) await redis.demote(other, primary);
 };
 
-test('each Region names only its own nodes, and a secondary has the data of every shard but takes no write', async () => {
+test("each Region reports only its own nodes, and a secondary has every shard's data but does not accept writes", async () => {
   for (const [index, member] of clusters.entries()) {
     const named = String(await nodeAt(member).cluster('NODES')).match(/127\.0\.\d+\.\d+:\d+/g);
     expect(named?.toSorted()).toEqual([11, 12, 13, 14].map((last) => `127.0.${index + 1}.${last}:${port}`));
@@ -90,13 +90,13 @@ test('each Region names only its own nodes, and a secondary has the data of ever
   await arrival(europe, 'second');
 });
 
-test('a client needs a login, and cannot change a role', async () => {
+test('a client must authenticate, and cannot change a role', async () => {
   await expect(nodeAt(east, 1, { password: undefined, enableReadyCheck: false }).ping()).rejects.toThrow('NOAUTH');
   expect(await nodeAt(east, 1, { username: 'till', password: 'a token' }).acl('WHOAMI')).toBe('till');
   await expect(nodeAt(west).cluster('FAILOVER', 'TAKEOVER')).rejects.toThrow('NOPERM');
 });
 
-test('after the loss of a Region, the third one copies the promoted one, and the old primary loses its last writes', async () => {
+test('after a Region outage, the third Region replicates from the promoted one, and the old primary loses its last writes', async () => {
   network.cut(east.region, west.region);
   network.cut(east.region, europe.region);
   await write(east, 'tail');
@@ -117,7 +117,7 @@ test('after the loss of a Region, the third one copies the promoted one, and the
   await moveTo(east);
 }, 60_000);
 
-test('a secondary leaves an old primary that it still reaches', async () => {
+test('a secondary leaves an old primary that it can still reach', async () => {
   await redis.promote(west);
   await redis.demote(europe, west);
   await write(west, 'left');
@@ -128,7 +128,7 @@ test('a secondary leaves an old primary that it still reaches', async () => {
   await moveTo(east);
 }, 60_000);
 
-test('however often the primary moves, only the primary takes writes, and every other Region copies it directly', async () => {
+test('however often the primary moves, only the primary accepts writes, and every other Region replicates directly from it', async () => {
   const onceAReplica = nodeAt(east, 12);
   await onceAReplica.ping();
   for (const primary of [west, europe, east]) {
@@ -144,7 +144,7 @@ test('however often the primary moves, only the primary takes writes, and every 
   expect(await read(east, 'first')).toEqual(['stored', 'stored']);
 }, 60_000);
 
-test('a killed node of a secondary returns in its role, and gets the data again', async () => {
+test('a killed node in a secondary restarts in the same role and resyncs', async () => {
   const nodes = redis.nodes.filter((node) => node.startsWith(west.id));
   await Promise.all(nodes.map(redis.kill));
   await write(east, 'meanwhile');

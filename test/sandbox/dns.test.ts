@@ -28,7 +28,7 @@ const setUp = async () => {
   return { ...zone, dns, client: resolver };
 };
 
-test('a standard DNS client resolves addresses, CNAMEs and TXT records, and gets refusals', async () => {
+test('a standard DNS client resolves addresses, CNAMEs and TXT records, and receives refusals', async () => {
   const { client } = await setUp();
 
   expect(await client.resolve4('sessions.example.internal', { ttl: true })).toEqual([{ address: '127.0.1.1', ttl: 5 }]);
@@ -41,7 +41,7 @@ test('a standard DNS client resolves addresses, CNAMEs and TXT records, and gets
   await expect(client.resolve4('www.example.com')).rejects.toMatchObject({ code: 'EREFUSED' });
 });
 
-test('a changed record is in the next answer', async () => {
+test('a changed record appears in the next response', async () => {
   const { client, change, history } = await setUp();
   await client.resolve4('sessions.example.internal');
   await client.resolve4('sessions.example.internal');

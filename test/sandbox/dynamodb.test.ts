@@ -53,7 +53,7 @@ test('the AWS CLI can list, describe, scan and query a table', async () => {
   expect(await callService(dynamodb, 'us-east-1')('ListTables', {})).toEqual({ TableNames: [] });
 });
 
-test('the history has each item before and after a change, and who changed it', async () => {
+test('the history records each item before and after a change, and who changed it', async () => {
   const { call, history } = await setUp();
   const Key = keyOf('claim');
   const set = { UpdateExpression: 'SET takes = :takes', ExpressionAttributeValues: { ':takes': { N: '1' } } };
@@ -88,7 +88,7 @@ test.each([
   { UpdateExpression: 'ADD takes :b' },
   { UpdateExpression: 'SET takes = :b + :c' },
   { ReturnValues: 'ALL_NEW' },
-])('an unsupported expression is refused, and does not count as a failed condition: %j', async (members) => {
+])('an unsupported expression is rejected and does not count as a failed condition: %j', async (members) => {
   const { call, history } = await setUp();
   await expect(call('UpdateItem', { TableName, Key: keyOf('x'), ...members })).rejects.toMatchObject({
     code: 'ValidationException',
@@ -124,7 +124,7 @@ const request = fc.record({ owner, askedAt: minute, expiresAt: minute, asked });
 
 type Act = (journal: Journal, datastore: string) => Promise<unknown>;
 
-/** Every request that the adapter can make, with so few values that requests collide. */
+/** Every request that the adapter can make, with few enough values that requests collide. */
 const act: fc.Arbitrary<Act> = fc.oneof(
   fc.tuple(claim, fc.option(claim, { nil: undefined })).map(
     ([wanted, from]): Act =>
@@ -240,7 +240,7 @@ const startDynalite = async () => {
   return { ask, close };
 };
 
-test('the simulated DynamoDB answers and changes like dynalite for every request of the journal', async () => {
+test("the simulated DynamoDB matches dynalite's responses and changes for every journal request", async () => {
   const { dynamodb } = await setUp();
   const dynalite = await startDynalite();
   const answers: { ours: unknown; theirs: unknown }[] = [];
@@ -248,7 +248,7 @@ test('the simulated DynamoDB answers and changes like dynalite for every request
     const theirs = await dynalite.ask(operation, input);
     answers.push({ ours: { operation, input, ...Object(ours) }, theirs: { operation, input, ...Object(theirs) } });
   };
-  /** Sends every request to both, and then compares the stored items too. */
+  /** Sends every request to both, and then also compares the stored items. */
   const compared =
     (operation: string, run: Operation): Operation =>
     async (input, call) => {

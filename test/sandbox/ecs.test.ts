@@ -56,7 +56,7 @@ test('tasks keep their host until a deployment, whose tasks start before the old
   expect(await deployments()).toMatchObject([{ rolloutState: 'COMPLETED', runningCount: 2 }]);
 });
 
-test("the lists have only their own Region's clusters and services, ten services to a page", async () => {
+test("lists only include their own Region's clusters and services, with ten services per page", async () => {
   const { ecs } = await setUp();
   for (let count = 1; count <= 10; count++) ecs.putService({ ...web, service: `worker-${count}` });
   ecs.putService({ ...web, region: 'us-east-1', cluster: 'east' });
@@ -77,7 +77,7 @@ test('reads show a new deployment only after their lag', async () => {
   expect([await deployments(), await rollouts()]).toMatchObject([[{}, {}], [{ status: 'IN_PROGRESS' }]]);
 });
 
-test('a deployment supersedes one that is under way', async () => {
+test('a deployment supersedes one that is in progress', async () => {
   const { force, pass, region, hosts, rollouts } = await setUp();
   await force();
   await pass(minute);
@@ -100,7 +100,7 @@ test.each([
   expect(hosts()).toEqual(expected);
 });
 
-test('the circuit breaker returns to the old deployment, with its old date and its old tasks', async () => {
+test('the circuit breaker rolls back to the old deployment, with its old date and tasks', async () => {
   const { force, pass, region, hosts, deployments, rollouts } = await setUp();
   region.host = undefined;
   await force();
@@ -122,7 +122,7 @@ test.each([
 });
 
 test.each([false, true])(
-  'a rollback brings back the task definition from before a release. It renews the date: %s',
+  'a rollback restores the task definition from before a release, and renews the date: %s',
   async (rollbackRenewsDate) => {
     const { ecs, pass, hosts, deployments } = await setUp({ rollbackRenewsDate });
     const [before] = (await deployments()) ?? [];
@@ -136,7 +136,7 @@ test.each([false, true])(
   },
 );
 
-test('a dark Region replaces its dead tasks only when it returns', async () => {
+test('an unreachable Region does not replace its dead tasks until it recovers', async () => {
   const { ecs, pass, region, hosts } = await setUp();
   region.isDark = true;
   ecs.killTasks(web);
@@ -147,7 +147,7 @@ test('a dark Region replaces its dead tasks only when it returns', async () => {
   expect(hosts()).toEqual(['new', 'new']);
 });
 
-test('another controller refuses a deployment, and a deleted service is MISSING', async () => {
+test('another controller rejects a deployment, and a deleted service is MISSING', async () => {
   const { ecs, force, describe } = await setUp({ controller: 'CODE_DEPLOY' });
   await expect(force()).rejects.toMatchObject({ code: 'InvalidParameterException' });
   ecs.removeService(web);

@@ -19,8 +19,8 @@ const ireland = { region: 'eu-west-1', id: east.id };
 const group = 'ldgnf-sessions';
 
 /**
- * A promoted cluster takes writes after 10 s, and the new roles are visible after 30 s. A deposed primary replicates 5
- * s after it can be reached. The views of the Regions lag by 2 s.
+ * A promoted cluster accepts writes after 10 s, and the new roles are visible after 30 s. A replaced primary starts
+ * replicating 5 s after it becomes reachable. Each Region's view lags by 2 s.
  */
 const delays = {
   promotionWritable: 10_000,
@@ -33,7 +33,7 @@ const delays = {
   viewConvergence: 2_000,
 };
 
-/** The Global Datastore `ldgnf-sessions` with its primary in us-east-1, on the model of Redis under a manual clock. */
+/** The Global Datastore `ldgnf-sessions` with its primary in us-east-1, on the Redis model under a manual clock. */
 const twoRegions = ({
   secondaries = [west],
   ...options
@@ -66,7 +66,7 @@ const twoRegions = ({
     const input = { GlobalReplicationGroupId: group, ShowMemberInfo: true };
     const answer = await call('DescribeGlobalReplicationGroups', input, { region });
     const found = (answer as DescribeGlobalReplicationGroupsResult).GlobalReplicationGroups?.[0];
-    if (!found) throw new Error('answered without a group');
+    if (!found) throw new Error('the response has no group');
     return found;
   };
   return {
@@ -76,9 +76,9 @@ const twoRegions = ({
     elasticache,
     call,
     describe,
-    /** The orders that the data plane got, in order. */
+    /** The commands that the data plane received, in order. */
     driven,
-    /** The status and the id of the PRIMARY, as a Region sees them. */
+    /** The status and the id of the PRIMARY, as reported in one Region. */
     seen: async (region: string): Promise<string> => {
       const { Status, Members = [] } = await describe(region);
       const primaries = Members.filter(({ Role }) => Role === 'PRIMARY').map((member) => member.ReplicationGroupId);
@@ -102,7 +102,7 @@ const twoRegions = ({
 const effects = ({ history }: ReturnType<typeof twoRegions>): string[] =>
   history.entries.filter(({ kind }) => kind === 'effect').map(({ name }) => name.replace('elasticache:', ''));
 
-test('in a failover, the target takes writes first, then the old primary becomes a replica, then the roles change', async () => {
+test('in a failover, the target accepts writes first, then the old primary becomes a replica, then the roles change', async () => {
   const world = twoRegions();
   await world.failover(west);
 
@@ -121,7 +121,7 @@ test('in a failover, the target takes writes first, then the old primary becomes
   expect(effects(world)).toEqual(['promotion-accepted', 'writable', 'demoted', 'promoted']);
 });
 
-test('after the roles have changed, the group is modifying until it has settled, and refuses another promotion', async () => {
+test('after the roles change, the group is modifying until it has settled, and rejects another promotion', async () => {
   const { failover, clock, seen } = twoRegions({ delays: { ...delays, promotionSettled: 60_000 } });
   await failover(west);
 
@@ -133,7 +133,7 @@ test('after the roles have changed, the group is modifying until it has settled,
   await failover(east);
 });
 
-test('with `primary-first`, the old primary becomes a replica before the target takes writes', async () => {
+test('with `primary-first`, the old primary becomes a replica before the target accepts writes', async () => {
   const world = twoRegions({ behaviour: { promotionOrder: 'primary-first' } });
   await world.failover(west);
 
@@ -144,7 +144,7 @@ test('with `primary-first`, the old primary becomes a replica before the target 
   expect(effects(world)).toEqual(['promotion-accepted', 'demoted', 'writable', 'promoted']);
 });
 
-test('with health checks that write, a primary that leaves three unanswered is replaced, even during a failover', async () => {
+test('with health checks that write, a primary that misses three is replaced, even during a failover', async () => {
   const asked: string[] = [];
   const inRegion = {
     answersWrite: ({ id }: ClusterRef) => asked.push(id) === 1,
@@ -167,7 +167,7 @@ test.each([
   [{ PrimaryRegion: 'us-east-1' }, 'InvalidParameterValue', 400],
   [{ PrimaryReplicationGroupId: east.id, PrimaryRegion: east.region }, 'InvalidParameterValue', 400],
   [{ PrimaryRegion: undefined }, 'MissingParameter', 400],
-])('a failover with %j is refused: %s', async (wrong, code, status) => {
+])('a failover with %j is rejected: %s', async (wrong, code, status) => {
   const { call, seen } = twoRegions();
   const right = { GlobalReplicationGroupId: group, PrimaryRegion: west.region, PrimaryReplicationGroupId: west.id };
 
@@ -187,7 +187,7 @@ test('with `stays-modifying`, a promoted group stays modifying until it is settl
   expect(await seen('us-west-2')).toBe('available: sessions-usw2');
 });
 
-test('by default, a failover succeeds while the old primary is dark, and demotes it when it returns', async () => {
+test('by default, a failover succeeds while the old primary is unreachable, and demotes it when it recovers', async () => {
   const { failover, clock, seen, network, driven } = twoRegions();
   network.blackout('us-east-1');
   await failover(west);
@@ -209,7 +209,7 @@ test('by default, a failover succeeds while the old primary is dark, and demotes
   expect(driven).toEqual(['promote sessions-usw2', 'demote sessions-use1 to copy sessions-usw2']);
 });
 
-test('with `sticks`, a failover stays modifying until the dark Region returns', async () => {
+test('with `sticks`, a failover stays modifying until the unreachable Region recovers', async () => {
   const { failover, clock, seen, network, driven } = twoRegions({ behaviour: { failoverWhilePrimaryDark: 'sticks' } });
   network.blackout('us-east-1');
   await failover(west);
@@ -224,7 +224,7 @@ test('with `sticks`, a failover stays modifying until the dark Region returns', 
   expect(await seen('us-east-1')).toBe('available: sessions-usw2');
 });
 
-test('with `refused`, a failover is refused while the primary is dark, and nothing changes', async () => {
+test('with `refused`, a failover is rejected while the primary is unreachable, and nothing changes', async () => {
   const { failover, seen, network } = twoRegions({ behaviour: { failoverWhilePrimaryDark: 'refused' } });
   network.blackout('us-east-1');
 
@@ -234,7 +234,7 @@ test('with `refused`, a failover is refused while the primary is dark, and nothi
 
 const notFound = { code: 'GlobalReplicationGroupNotFoundFault', status: 404 };
 
-test('a disassociated secondary leaves the Global Datastore, and takes writes on its own', async () => {
+test('a disassociated secondary leaves the Global Datastore and accepts writes on its own', async () => {
   const { disassociate, describe, clock, driven, call } = twoRegions();
 
   expect(await disassociate(west)).toMatchObject({
@@ -302,7 +302,7 @@ test('without cluster mode, a replication group has endpoints and roles for each
   });
 });
 
-test('with cluster mode, a replication group has a configuration endpoint and slots, but no endpoint for each shard', async () => {
+test('with cluster mode, a replication group has a configuration endpoint and slots, but no per-shard endpoints', async () => {
   const { call, elasticache } = twoRegions();
   const spec = { region: 'us-east-1', id: 'orders', clusterEnabled: true, tls: true, shards: 3 };
   elasticache.addReplicationGroup(spec);

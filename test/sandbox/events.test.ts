@@ -35,7 +35,7 @@ test('an event on the default bus is recorded in the form that rules match', asy
   ]);
 });
 
-test('each invalid entry fails alone, and valid ones are accepted', async () => {
+test('each invalid entry fails individually, and valid entries are accepted', async () => {
   const { call, history } = eventsBench();
   const wrong = [
     { ...entry, Source: undefined },
@@ -59,7 +59,7 @@ test('each invalid entry fails alone, and valid ones are accepted', async () => 
   expect(history.entries).toHaveLength(1);
 });
 
-test('a rule without an input hands on each event that matches its prefix and its suffix', () => {
+test('a rule without an input forwards each event that matches its prefix and suffix', () => {
   const { putRule, emit, delivered } = eventsBench();
   const pattern = { resources: [{ prefix: '/failover/' }], detail: { name: [{ suffix: '/primary' }] } };
   putRule({ region: 'us-west-2', arn: 'arn:rule', functionArn: 'arn:function', pattern });
@@ -68,7 +68,7 @@ test('a rule without an input hands on each event that matches its prefix and it
   expect(delivered).toMatchObject([{ source: 'aws.ssm', detail: { name: '/failover/a/primary' } }]);
 });
 
-test('a rule invokes its function for matching events of its Region, until it is removed', () => {
+test('a rule invokes its function for matching events in its Region until it is removed', () => {
   const { putRule, removeRule, emit, delivered } = eventsBench();
   const rule = { region: 'us-west-2', arn: 'arn:rule', functionArn: 'arn:function', input: { about: 'runs' } };
   putRule({ ...rule, pattern: { source: ['aws.states'], detail: { status: ['FAILED', 'ABORTED'] } } });

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import { run } from '../script/run-script.ts';
 
-test('a process with more than ten caches and assemblies prints no warning, and removes their folders at its end', async () => {
+test('a process with more than ten caches and assemblies prints no warnings, and removes their folders when it exits', async () => {
   const program = `
     import { temporaryAssembly } from './infra/synthesise.ts';
     import { createFleet } from './sandbox/redis/fleet.ts';

@@ -45,7 +45,7 @@ const setUp = (credentials = admin) => {
   };
 };
 
-test('a denied call names the user, action and resource like AWS, and the history has the caller and the result', async () => {
+test('a denied call reports the user, action and resource as AWS does, and the history records the caller and the result', async () => {
   const { get, iam, calls } = setUp(toy);
   await expect(get()).rejects.toThrow(
     `User: arn:aws:sts::${account}:assumed-role/toy/toy-session is not authorized to perform: ssm:GetParameter on resource: arn:aws:ssm:us-west-2:${account}:parameter/a because no identity-based policy allows the ssm:GetParameter action`,
@@ -69,14 +69,14 @@ test.each<[Fault, string, string]>([
   [{ kind: 'reset' }, 'Error ECONNRESET', 'new'],
   [{ kind: 'truncated' }, 'SyntaxError', 'new'],
   [{ kind: 'slow', ms: 2_000 }, 'done', 'new'],
-])('the fault %j ends the call with %s, and leaves the value %s', async (fault, ended, value) => {
+])('the fault %j ends the call with %s and leaves the value %s', async (fault, ended, value) => {
   const { endOfPut, faults, value: kept } = setUp();
   faults.add({ operation: 'PutParameter', nth: 1 }, fault);
   expect([await endOfPut('new'), kept()]).toEqual([ended, value]);
   expect(await endOfPut('newer')).toBe('done');
 });
 
-test('a stale read returns the answer of an earlier time', async () => {
+test('a stale read returns an earlier response', async () => {
   const { get, endOfPut, faults } = setUp();
   expect(await get()).toBe('old');
   const heal = faults.add({}, { kind: 'stale', ms: 5_000 });
@@ -86,7 +86,7 @@ test('a stale read returns the answer of an earlier time', async () => {
   expect(await get()).toBe('new');
 });
 
-test('a dark Region never answers, and a cut affects only its own link', async () => {
+test('an unreachable Region never responds, and a cut affects only its own link', async () => {
   const { get, endOfGet, network, calls } = setUp();
   network.blackout('us-west-2');
   expect(await endOfGet()).toBe('TimeoutError');
@@ -96,7 +96,7 @@ test('a dark Region never answers, and a cut affects only its own link', async (
   expect(await get()).toBe('old');
 });
 
-test('a connection that was open before a blackout is reset when the Region returns', async () => {
+test('a connection that was open before a blackout is reset when the Region recovers', async () => {
   const { get, network } = setUp();
   network.blackout('us-west-2');
   const waiting = expect(get()).rejects.toMatchObject({ code: 'ECONNRESET' });
@@ -105,7 +105,7 @@ test('a connection that was open before a blackout is reset when the Region retu
   await waiting;
 });
 
-test('an answer has the date of the sandbox, so that an SDK does not correct its clock', async () => {
+test("a response has the sandbox's date, so that an SDK does not adjust its clock", async () => {
   const { front } = toyFront({}, { clock: manualClock() });
   const { url, close } = await front.listen({ host: '127.0.0.1', port: 0 });
   const { headers } = await fetch(url).finally(close);

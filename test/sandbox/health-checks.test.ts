@@ -18,7 +18,7 @@ const policyFor = (range: string) => ({
   },
 });
 
-/** A failover pair whose inverted check asks S3 for an object, and has a delay of 30 s. */
+/** A failover pair whose inverted check requests an S3 object, with a delay of 30 s. */
 const aPair = ({ range = '15.177.0.0/18', host = `flags.s3.${region}.amazonaws.com` } = {}) => {
   const clock = manualClock();
   const history = new History(clock);
@@ -47,7 +47,7 @@ const aPair = ({ range = '15.177.0.0/18', host = `flags.s3.${region}.amazonaws.c
   return { network, s3, after, raise: () => s3.write({ bucket: 'flags', key: 'flag' }, contentOf(new Uint8Array())) };
 };
 
-test('a new inverted check is unhealthy, and then follows its endpoint after the delay, also without us-east-1', async () => {
+test('a new inverted check is unhealthy, and then follows its endpoint after the delay, even without us-east-1', async () => {
   const { network, after, raise } = aPair();
   expect([await after(0), await after(30_000)]).toEqual(['secondary', 'primary']);
   network.blackout('us-east-1');
@@ -57,13 +57,13 @@ test('a new inverted check is unhealthy, and then follows its endpoint after the
   expect(await after(30_000)).toBe('primary');
 });
 
-test('a checker gets no object that the policy keeps from its address, and takes a redirect for an answer', async () => {
+test('a checker cannot get an object that the policy denies to its address, and treats a redirect as success', async () => {
   const blocked = aPair({ range: '192.0.2.0/24' });
   blocked.raise();
   expect(await blocked.after(30_000)).toBe('primary');
   expect(await aPair({ host: 'flags.s3.amazonaws.com' }).after(30_000)).toBe('secondary');
 });
 
-test('a policy that Block Public Access would refuse is refused', () => {
+test('a policy that Block Public Access would reject is rejected', () => {
   expect(() => aPair({ range: '0.0.0.0/1' })).toThrow('does not support statement');
 });

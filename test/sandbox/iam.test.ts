@@ -43,7 +43,7 @@ test.each([
   ],
   ['a variable', [allow({ Resource: PARAMETER.replace('us-west-2', `\${aws:RequestedRegion}`) })], true],
   ['a variable without a value', [allow({ Resource: `${PARAMETER}*\${aws:SourceArn}` })], false],
-] as const)('the policy is evaluated like in AWS: %s', (_, statements, allowed) => {
+] as const)('the policy is evaluated as in AWS: %s', (_, statements, allowed) => {
   const conditions = { 'aws:RequestedRegion': 'us-west-2' };
   expect(judge(statements, { conditions }).allowed).toBe(allowed);
 });
@@ -80,7 +80,7 @@ test.each([
   expect(judge([statement], { conditions: conditions as Record<string, string | string[]> }).allowed).toBe(allowed);
 });
 
-test('a denial gives the reason in the words of AWS, or names what the sandbox cannot evaluate', () => {
+test("a denial gives the reason in AWS's words, or reports what the sandbox cannot evaluate", () => {
   expect(judge([])).toEqual({
     allowed: false,
     resource: PARAMETER,
@@ -183,7 +183,7 @@ test('an export needs permissions for its bucket, and a new cluster needs them f
   expect(made).toEqual(expect.arrayContaining(needed));
 });
 
-test('condition keys are taken from the input of the call', () => {
+test("condition keys are taken from the call's input", () => {
   const change = (Action: string, Name: string, Type: string) => ({ Action, ResourceRecordSet: { Name, Type } });
   const Changes = [change('DELETE', 'Sessions.Example.Internal.', 'CNAME'), change('CREATE', '*.ü.x', 'TXT')];
   const input = { HostedZoneId: 'Z1', ChangeBatch: { Changes } };
@@ -220,7 +220,7 @@ test('grants with wildcards match the intended resources', () => {
   for (const [Action, Resource] of grants) iam.allow(ARN, { Statement: { Effect: 'Allow', Action, Resource } });
   const allowed = (name: string, input: unknown) => judgeCall(iam.authorize, site(name), input).verdict.allowed;
   expect(allowed('lambda:Invoke', { FunctionName: 'f:live' })).toBe(true);
-  // The unqualified function is another resource than its versions and aliases.
+  // The unqualified function is a different resource from its versions and aliases.
   expect(allowed('lambda:Invoke', { FunctionName: 'f' })).toBe(false);
   expect(allowed('logs:FilterLogEvents', { logGroupName: '/aws/lambda/f' })).toBe(true);
   expect(allowed('secretsmanager:GetSecretValue', { SecretId: 's' })).toBe(true);

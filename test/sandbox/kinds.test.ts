@@ -19,7 +19,7 @@ const delays = {
 const Principal = { Service: 'us-east-1.elasticache-snapshot.amazonaws.com' };
 const monday = { ServerlessCacheSnapshotName: 'monday' };
 
-/** A cache of this kind over the model of Redis, and a bucket. `finish` makes a call, and waits for its effect. */
+/** A cache of this kind on the Redis model, and a bucket. `finish` makes a call and waits for its effect. */
 const accountWith = (kind: 'node' | 'serverless', behaviour: Partial<Behaviour> = {}) => {
   const spec = { ...home, ...layoutOfKind(kind), tls: kind === 'serverless', tags: { team: 'shop' } };
   const { clock, history, network, redis } = modelWorld({
@@ -53,7 +53,7 @@ const order = (more: object = {}) => ({ ServerlessCacheName: 'restored', Engine:
 const arnOf = (resource: string) => ({ ResourceName: `arn:aws:elasticache:us-east-1:111122223333:${resource}` });
 const tags = { TagList: [{ Key: 'team', Value: 'shop' }] };
 
-test('a lone node is no replication group, and one can take its id once it is deleted', async () => {
+test('a standalone node is not a replication group, and a replication group can reuse its id once it is deleted', async () => {
   const { redis, call, finish } = accountWith('node');
   const Endpoint = { Address: 'carts.sbx001.0001.use1.cache.amazonaws.com' };
   const { CacheClusters } = await call('DescribeCacheClusters', { CacheClusterId: 'carts', ShowCacheNodeInfo: true });
@@ -80,7 +80,7 @@ test('a lone node is no replication group, and one can take its id once it is de
   });
 });
 
-test('only the calls for serverless caches find one, or its snapshots', async () => {
+test('only the serverless API calls find a serverless cache or its snapshots', async () => {
   const { call, take } = accountWith('serverless');
   await take();
   expect(await call('DescribeServerlessCaches', {})).toMatchObject({
@@ -112,7 +112,7 @@ test.each([
   [{}, 'exporting'],
   [{ showsExporting: false }, 'available'],
   [{ serverlessStates: 'upper' }, 'EXPORTING'],
-] as const)('with %j, a snapshot is %s between two files, and cannot be deleted', async (behaviour, Status) => {
+] as const)('with %j, a snapshot is %s between two files and cannot be deleted', async (behaviour, Status) => {
   const { clock, call, keys, take } = accountWith('serverless', { serverlessExport: 'several', ...behaviour });
   await take();
   await call('ExportServerlessCacheSnapshot', { ...monday, S3BucketName: bucket });
@@ -147,13 +147,13 @@ test.each<[object, Partial<Behaviour>, string]>([
   [{ MajorEngineVersion: '8.1' }, {}, 'no major version 8.1'],
   [file, {}, 'none.rdb does not exist'],
   [file, { serverlessFromS3: 'refused' }, 'is not the ARN of a snapshot'],
-])('the serverless cache %j is refused, given %j', async (more, behaviour, message) => {
+])('the serverless cache %j is rejected, given %j', async (more, behaviour, message) => {
   await expect(accountWith('serverless', behaviour).call('CreateServerlessCache', order(more))).rejects.toThrow(
     message,
   );
 });
 
-test('a Region has 40 serverless caches, and each has 24 snapshots a day', async () => {
+test('a Region allows 40 serverless caches, and each allows 24 snapshots per day', async () => {
   const { call, take } = accountWith('serverless');
   for (let count = 0; count < 24; count += 1) {
     await take();
@@ -167,7 +167,7 @@ test('a Region has 40 serverless caches, and each has 24 snapshots a day', async
   });
 });
 
-test('a deleted serverless cache leaves its final snapshot, which only a bucket with a policy takes', async () => {
+test('a deleted serverless cache leaves its final snapshot, which can only be exported to a bucket with a policy', async () => {
   const { s3, elasticache, call, finish } = accountWith('serverless');
   await expect(call('DescribeServerlessCacheSnapshots', monday)).rejects.toThrow('not found');
   elasticache.behaviour.unknownServerlessSnapshot = 'empty';
@@ -180,7 +180,7 @@ test('a deleted serverless cache leaves its final snapshot, which only a bucket 
   );
 });
 
-/** Asks the serverless cache for sections of INFO, as a function does. */
+/** Requests INFO sections from the serverless cache, as a function does. */
 const answersTo = async (
   { clock, redis }: ReturnType<typeof accountWith>,
   sections: readonly string[],
@@ -197,7 +197,7 @@ const answersTo = async (
   return (await answers).join('');
 };
 
-test('INFO of a serverless cache shows its role, and neither a keyspace nor a replication id', async () => {
+test("a serverless cache's INFO shows its role, but no keyspace or replication id", async () => {
   const text = await answersTo(accountWith('serverless'), ['keyspace', 'replication']);
   expect(text).toMatch(/^# Replication\r\nrole:master.*port=6380/s);
   expect(text).not.toMatch(/replid|keys=/);
@@ -206,11 +206,11 @@ test('INFO of a serverless cache shows its role, and neither a keyspace nor a re
 test.each([
   ['carts/?Action=connect&ResourceType=ServerlessCache', 'role:master'],
   ['carts/?Action=connect', 'WRONGPASS'],
-])('the model answers the IAM token %s with %s', async (token, answer) => {
+])('the model responds to the IAM token %s with %s', async (token, answer) => {
   expect(await answersTo(accountWith('serverless'), ['replication'], token)).toContain(answer);
 });
 
-test('each subnet has a zone of its own, and a flawed one is absent or in another VPC', async () => {
+test('each subnet has its own zone, and an invalid subnet is missing or in another VPC', async () => {
   const [ec2] = accountWith('serverless', { flaws: { gone: 'absent', far: 'unfit' } }).elasticache.neighbours;
   const found = [];
   for (const id of ['one', 'two', 'one', 'gone', 'far'])

@@ -1,4 +1,4 @@
-/** Functions for the tests of Lambda, bundled as CDK does. */
+/** Functions for the Lambda tests, bundled the way the CDK bundles them. */
 import { lookup, resolveCname, resolveTxt } from 'node:dns/promises';
 import { createConnection } from 'node:net';
 import { DescribeGlobalReplicationGroupsCommand, ElastiCacheClient } from '@aws-sdk/client-elasticache';
@@ -25,14 +25,14 @@ export const spins = () => {
   for (;;);
 };
 
-/** Calls ElastiCache of a Region with the SDK. */
+/** Calls ElastiCache in a Region through the SDK. */
 export const describe = async ({ region }: { region: string }) => {
   const requestHandler = { connectionTimeout: 1000, requestTimeout: 20_000, throwOnRequestTimeout: true };
   const client = new ElastiCacheClient({ region, maxAttempts: 1, requestHandler });
   return client.send(new DescribeGlobalReplicationGroupsCommand({})).then(() => 'answered', errorOf);
 };
 
-/** Opens a TCP connection, and returns what happened within a second. */
+/** Opens a TCP connection and returns what happened within a second. */
 export const open = async ({ host, port }: { host: string; port: number }) => {
   const socket = createConnection({ host, port });
   const outcome = await new Promise((resolve) => {

@@ -156,14 +156,14 @@ test.each([
   if (handler === 'fails') expect(log).toContain('INFO\tabout to fail');
 });
 
-test('a call of an unknown function is refused like in Lambda', async () => {
+test('invoking an unknown function is rejected as in Lambda', async () => {
   await expect(invoke('nobody')).rejects.toMatchObject({
     name: 'ResourceNotFoundException',
     message: `Function not found: arn:aws:lambda:us-east-1:${account}:function:nobody`,
   });
 });
 
-test('a killed function ends in the middle of its work', async () => {
+test('a killed function stops in the middle of its work', async () => {
   deploy('hangs');
   const running = invoke('hangs');
   await eventually(() => lines.some((line) => line.includes('hanging')));
@@ -190,7 +190,7 @@ test('a call to an unreachable Region hangs until the connection timeout, and ca
   expect((await invoke('describe', { region: 'eu-west-1' })).payload).toBe('answered');
 });
 
-test('a function in the VPC reaches caches but no AWS API, and one outside reaches AWS but no caches', async () => {
+test('a function in the VPC can reach caches but not AWS APIs, and one outside can reach AWS but not caches', async () => {
   const host = 'sessions.example.internal';
   deploy('describe', { inVpc: true });
   expect((await invoke('describe', { region })).payload).toMatchObject({ name: 'TimeoutError' });
@@ -202,7 +202,7 @@ test('a function in the VPC reaches caches but no AWS API, and one outside reach
   expect((await invoke('open', { host, port: 6379 })).payload).toBe('silence');
 });
 
-test('a function resolves names through the DNS of the sandbox', async () => {
+test("a function resolves names through the sandbox's DNS", async () => {
   deploy('names');
   expect((await invoke('names', { name: 'sessions.example.internal' })).payload).toEqual({
     lookup: { address: '127.0.2.1', family: 4 },

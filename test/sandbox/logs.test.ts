@@ -19,7 +19,7 @@ const logsBench = async () => {
   const call = callService(logs.service, 'us-west-2');
   const search = async (input: object) => {
     const { events } = await call('FilterLogEvents', { logGroupName: group, ...input });
-    // The test looks at the messages only.
+    // The test only checks the messages.
     return (events as { message: string }[]).map(({ message }) => message);
   };
   return { ...logs, call, search, history };

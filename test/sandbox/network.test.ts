@@ -10,7 +10,7 @@ import { manualClock } from '../support/manual-clock.ts';
 
 const world = () => new Network(['us-east-1', 'us-west-2', 'eu-west-1'], new History(realClock));
 
-test('no traffic enters, leaves or stays in a dark Region until it is healed', () => {
+test('no traffic enters, leaves or flows within a blacked-out Region until it is healed', () => {
   const network = world();
   network.blackout('us-west-2');
   expect(network.reaches('us-east-1', 'us-west-2')).toBe(false);
@@ -35,7 +35,7 @@ test('a cut breaks one link in both directions, and no other', () => {
   expect(network.reaches('us-east-1', 'us-west-2')).toBe(true);
 });
 
-test('the control plane of Route 53 goes dark with us-east-1, unless it is kept up', () => {
+test('the Route 53 control plane goes down with us-east-1 unless it is kept up', () => {
   const network = world();
   network.blackout('us-east-1');
   expect(network.reaches('us-west-2', route53Place)).toBe(false);
@@ -49,7 +49,7 @@ test('the control plane of Route 53 goes dark with us-east-1, unless it is kept 
   expect(network.reaches('us-west-2', route53Place)).toBe(false);
 });
 
-test('an impairment affects one direction, and only the traffic that it names', () => {
+test('an impairment affects one direction, and only the specified traffic', () => {
   const network = world();
   const lift = network.impair([
     { from: 'us-east-1', to: 'us-west-2', traffic: ['replication'], way: 'cut' },
@@ -74,7 +74,7 @@ afterEach(async () => {
   for (const close of closing.splice(0).reverse()) await close();
 });
 
-/** A server that answers each chunk with itself in upper case, and remembers what it got. */
+/** A server that echoes each chunk in upper case and records what it received. */
 const shoutingServer = async () => {
   const heard: string[] = [];
   const sockets = new Set<Socket>();
@@ -121,7 +121,7 @@ const manyTurns = async (): Promise<void> => {
   for (let turn = 0; turn < 200; turn++) await new Promise((resolve) => setImmediate(resolve));
 };
 
-test('a blackout silences an open connection without closing it, and delivers the held bytes afterwards', async () => {
+test('a blackout stalls an open connection without closing it, and delivers the buffered bytes afterwards', async () => {
   const { client, server, network } = await opened();
   const { socket, text } = client();
   socket.write('before ');

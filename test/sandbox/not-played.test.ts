@@ -25,6 +25,6 @@ test.each([
   [{ kind: 'node' }, /^ {2}sessions: cluster mode is disabled.*\n$/m],
   [{ kind: 'serverless' }, /^ {2}catalog: a restore always loads the backup in the sandbox/m],
   [{ clusterMode: false }, /^$/],
-])('the sandbox names the caches that it plays otherwise than AWS: %j', (change, words) => {
+])('the sandbox lists the caches that it simulates differently from AWS: %j', (change, words) => {
   expect(said(change)).toMatch(words);
 });

@@ -23,7 +23,7 @@ afterAll(async () => {
 const secret = Object.fromEntries(
   demo.regions.map((region) => [region, `arn:aws:secretsmanager:${region}:${demo.account}:secret:prod/cache-Ab12Cd`]),
 );
-/** As `gdf init` writes it: no client alarm, no DNS record, and people approve. The VPC is the construct's. */
+/** As `gdf init` writes it: no client alarm, no DNS record, and approval required. The VPC comes from the construct. */
 const datastore = (name: string, auth: object) => ({
   globalReplicationGroupId: `ldgnf-${name}`,
   replicationGroups: { 'us-east-1': `${name}-east`, 'us-west-2': `${name}-west` },
@@ -44,7 +44,7 @@ writeFileSync(
   JSON.stringify(plain).replaceAll('us-east-1', 'cn-north-1').replaceAll('us-west-2', 'cn-northwest-1'),
 );
 
-/** One `sandbox up` for the tests that need one, because it takes seconds. The last of them ends it. */
+/** The tests share one `sandbox up`, because it takes seconds to start. The last test stops it. */
 let child: ChildProcess;
 let card: AddressCard;
 beforeAll(async () => {
@@ -65,7 +65,7 @@ const write = async (options: RedisOptions): Promise<string> => {
     .finally(() => client.disconnect());
 };
 
-test('the sandbox plays a configuration with TLS and logins: the functions get in, and so do clients that bring both', async () => {
+test('the sandbox simulates a configuration with TLS and authentication: the functions can connect, as can clients that use both', async () => {
   const credentials = { accessKeyId: 'sandbox', secretAccessKey: 'sandbox' };
   const store = new SSMClient({ endpoint: card.endpoint, region: 'us-east-1', credentials });
   ending.push(() => store.destroy());
@@ -90,7 +90,7 @@ test('the sandbox plays a configuration with TLS and logins: the functions get i
   }
 });
 
-test('gdf takes the configuration as the sandbox plays it, and warns only of a file that the sandbox does not play', async () => {
+test('gdf uses the configuration as the sandbox simulates it, and only warns about a file that the sandbox is not using', async () => {
   const edited = path.join(folder, 'edited.mjs');
   writeFileSync(edited, readFileSync(file, 'utf8').replace('on-call@', 'somebody@'));
   const status = ['status', 'carts', '--sandbox', '--port', new URL(card.endpoint).port, '--timeout', '20'];
@@ -101,7 +101,7 @@ test('gdf takes the configuration as the sandbox plays it, and warns only of a f
   expect(ran.map(({ out }) => out.includes('configuration file differs'))).toEqual([false, false, true]);
 });
 
-test('the sandbox accepts commands from other terminals, and ends all its processes on a signal', async () => {
+test('the sandbox accepts commands from other terminals, and stops all its processes on a signal', async () => {
   const { port } = new URL(card.endpoint);
   expect(await sandbox('blackout', 'us-east-1', '--port', port)).toMatchObject({
     status: 0,
@@ -134,7 +134,7 @@ test.each([
   [file, /^script\/drill: datastores\.carts: the drill needs policy\.automation 'auto', and .*\n$/],
   [inChina, /^script\/drill: regions: the sandbox cannot simulate cn-north-1, .*\n$/],
   ['missing.ts', /^script\/drill: --config: there is no file .*missing\.ts\n$/],
-])('a configuration that the drill cannot play gets one line (%#)', async (config, line) => {
+])('a configuration that the drill cannot simulate produces a one-line error (%#)', async (config, line) => {
   expect(await run(process.execPath, ['sandbox/drill.ts', '--config', config])).toMatchObject({
     status: 2,
     err: expect.stringMatching(line),

@@ -45,7 +45,7 @@ afterEach(async () => {
   for (const close of closing.splice(0).reverse()) await close();
 });
 
-/** Services behind a real port, and the options with which an SDK client reaches them. */
+/** Services behind a real port, and the SDK client options for reaching them. */
 const served = async (answers: Parameters<typeof toyFront>[0]) => {
   const world = toyFront(answers);
   const { url: endpoint, close } = await world.front.listen({ host: '127.0.0.1', port: 0 });
@@ -80,7 +80,7 @@ test('the Query protocol works for ElastiCache and SNS', async () => {
   expect(inputs).toEqual([input, failover, message]);
 });
 
-test('the JSON protocols work for Step Functions and SSM, and no secret is in the history', async () => {
+test('the JSON protocols work for Step Functions and SSM, and the history contains no secrets', async () => {
   const { options, inputs, history } = await served({
     states: {
       StartExecution: refuse('ExecutionAlreadyExists', 'Execution Already Exists: n'),
@@ -101,7 +101,7 @@ test('the JSON protocols work for Step Functions and SSM, and no secret is in th
   expect(JSON.stringify(history.entries)).not.toContain('hush');
 });
 
-test('the JSON protocol passes typed values of DynamoDB unchanged', async () => {
+test("the JSON protocol passes DynamoDB's typed values unchanged", async () => {
   const Item = { id: { S: 'x' }, n: { N: '1' } };
   const refused = refuse('ConditionalCheckFailedException', 'The conditional request failed', { members: { Item } });
   const { options } = await served({ dynamodb: { UpdateItem: refused } });
@@ -186,7 +186,7 @@ test.each([
   ['no JSON', signed('ssm', json('AmazonSSM.GetParameter'), { body: '{"Name":' }), 'SerializationException'],
   ['another type', signed('ssm', json('AmazonSSM.GetParameter'), { body: '{"Name":1}' }), 'SerializationException'],
   ['no XML', signed('route53', {}, { path: xml, body: '<Change' }), '<Code>InvalidInput</Code>'],
-])('%s is refused with the message of the service', async (_, request, words) => {
+])("%s is rejected with the service's own message", async (_, request, words) => {
   const { front, inputs } = toyFront({
     elasticache: { FailoverGlobalReplicationGroup: () => ({}) },
     ssm: { GetParameter: () => ({}) },

@@ -47,7 +47,7 @@ test('no client can promote or reconfigure a node', async () => {
   expect((await secondary.role())[0]).toBe('slave');
 });
 
-test('after the loss of a Region, the other one is promoted, and the old primary returns as its replica without its last writes', async () => {
+test('after a Region outage, the other Region is promoted, and the old primary rejoins as a replica without its last writes', async () => {
   const { client, network, history, redis } = await world();
   const elasticache = createElasticache({
     clock: realClock,
@@ -135,7 +135,7 @@ const run = async (code: string, port: number): Promise<{ status: unknown; outpu
   return { status, output: output.trim() };
 };
 
-/** Whether a process runs. A zombie does not count. */
+/** Whether a process is running. A zombie does not count. */
 const isRunning = (pid: number): boolean => {
   try {
     process.kill(pid, 0);
@@ -162,7 +162,7 @@ test.each([
     'setTimeout(() => { throw new Error("expected by the test") }); process.on("uncaughtException", () => process.exit(1));',
   ],
   ['is killed', 'process.kill(process.pid, "SIGKILL");'],
-])('no server and no file remains if the program %s', async (_, then) => {
+])('no servers or files are left behind if the program %s', async (_, then) => {
   const { output } = await run(program(then), await freePort());
 
   const pids = JSON.parse(output);

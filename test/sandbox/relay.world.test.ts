@@ -4,7 +4,7 @@ import { expect, test } from '@jest/globals';
 import { relay } from '../../sandbox/relay.ts';
 import { freePort } from '../../sandbox/world/datastores.ts';
 
-test('a relay listens again although its port is held for a moment longer', async () => {
+test('a relay resumes listening even if its port is briefly still in use', async () => {
   const listen = { host: '127.0.0.1', port: await freePort() };
   const gate = { open: () => false, onChange: () => () => {} };
   const own = await relay({ listen, target: () => listen, gate });

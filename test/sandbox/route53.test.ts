@@ -62,12 +62,12 @@ const name = (first: string) => `${first}.example.internal.`;
 
 test.each<[string, Change[], ...string[]]>([
   [
-    'a CREATE of what exists',
+    'a CREATE of an existing record',
     [['CREATE', cname(WEST)]],
     `Tried to create resource record set [name='${name('sessions')}', type='CNAME'] but it already exists`,
   ],
   [
-    'a DELETE of what is missing',
+    'a DELETE of a missing record',
     [['DELETE', txt('1')]],
     `Tried to delete resource record set [name='${name('_failover.sessions')}', type='TXT'] but it was not found`,
   ],
@@ -82,7 +82,7 @@ test.each<[string, Change[], ...string[]]>([
     'RRSet of type CNAME with DNS name example.internal. is not permitted at apex in zone example.internal.',
   ],
   [
-    'a CNAME beside another record',
+    'a CNAME alongside another record',
     [['CREATE', cname(EAST, 'a.example.internal')]],
     `RRSet of type CNAME with DNS name ${name('a')} is not permitted as it conflicts with other records with the same DNS name in zone example.internal.`,
   ],
@@ -91,6 +91,6 @@ test.each<[string, Change[], ...string[]]>([
     [['CREATE', set('a.example.com', 'A', '10.0.0.1')]],
     'RRSet with DNS name a.example.com. is not permitted in zone example.internal.',
   ],
-])('Route 53 refuses %s with InvalidChangeBatch', async (_, changes, ...messages) => {
+])('Route 53 rejects %s with InvalidChangeBatch', async (_, changes, ...messages) => {
   await expectRefused(changes, messages);
 });

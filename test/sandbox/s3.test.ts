@@ -74,7 +74,7 @@ test.each([undefined, 'http://127.0.0.1:4566'])(
   },
 );
 
-test('each bucket names its Region, and answers only there', async () => {
+test('each bucket reports its Region and only responds there', async () => {
   const { home, away } = twoBuckets();
   expect((await home.send(new ListBucketsCommand({}))).Buckets).toMatchObject([{ Name: 'away' }, { Name: 'home' }]);
   expect(await home.send(new GetBucketLocationCommand({ Bucket: 'away' }))).toMatchObject({
@@ -92,7 +92,7 @@ test('a write with `If-None-Match: *` succeeds only once', async () => {
   await expect(put()).rejects.toMatchObject({ name: 'PreconditionFailed', $metadata: { httpStatusCode: 412 } });
 });
 
-test('a caller who may not list a bucket gets 403, not 404, for a missing object', async () => {
+test('a caller that is not allowed to list a bucket gets 403, not 404, for a missing object', async () => {
   const { client, iam } = twoBuckets();
   const limited = client('us-east-1', { credentials: toy });
   const statement = { Effect: 'Allow', Action: 's3:GetObject', Resource: 'arn:aws:s3:::home/cache/*' };

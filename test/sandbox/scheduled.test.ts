@@ -7,7 +7,7 @@ test('a schedule starts a state machine with its input, if its role allows that'
   const operations = { StartExecution: (input: unknown) => started.push(input) };
   const { allow, authorize } = createIam();
   const start = scheduledTargets({
-    invokeAs: () => Promise.reject(new Error('it is no function')),
+    invokeAs: () => Promise.reject(new Error('the target is not a function')),
     states: { service: { id: 'states', operations } },
     authorize,
     account: '111122223333',

@@ -28,7 +28,7 @@ const statement = (topicArn: string, changes: object = {}) => ({
   ...changes,
 });
 
-/** The whole policy that CDK's `enforceSSL` creates. */
+/** The complete policy that the CDK's `enforceSSL` creates. */
 const onlyTls = (topicArn: string) =>
   statement(topicArn, { Effect: 'Deny', Principal: '*', Condition: { Bool: { 'aws:SecureTransport': 'false' } } });
 
@@ -44,14 +44,14 @@ test('a published message appears as a page in the history', async () => {
   ]);
 });
 
-test('the default policy lets CloudWatch publish for alarms of the own account only', () => {
+test('the default policy only lets CloudWatch publish for alarms in the same account', () => {
   const { mayPublish, right } = snsBench();
   expect(mayPublish(right)).toBe(true);
   expect(mayPublish({ ...right, sourceAccount: '444455556666' })).toBe(false);
   expect(mayPublish({ ...right, topicArn: `${right.topicArn}x` })).toBe(false);
 });
 
-test('a policy that only denies plain text replaces the default one, so alarms are not delivered, and the history says so', () => {
+test('a policy that only denies plain text replaces the default policy, so alarms are not delivered, and the history records that', () => {
   const { setTopicPolicy, publishFromService, topicArn, right, pages, history } = snsBench();
   setTopicPolicy(topicArn, { Version: '2012-10-17', Statement: [onlyTls(topicArn)] });
   expect(publishFromService({ ...right, subject: 'ALARM', message: '{}' })).toBe(false);

@@ -38,7 +38,7 @@ test('an overwrite creates a new version, and older versions stay readable', asy
   });
 });
 
-test('GetParameterHistory returns each version with its value, the oldest first', async () => {
+test('GetParameterHistory returns each version with its value, oldest first', async () => {
   const { west } = setUp();
   await west('PutParameter', { Name: name, Value: 'one', Type: 'String' });
   await west('PutParameter', { Name: name, Value: 'two', Overwrite: true });
@@ -63,7 +63,7 @@ test('a SecureString stays encrypted without decryption, and never appears in th
   expect(JSON.stringify(history.entries)).not.toContain('hunter2');
 });
 
-test('GetParameters returns existing parameters, and lists the missing names', async () => {
+test('GetParameters returns existing parameters and lists the missing names', async () => {
   const { west } = setUp();
   await west('PutParameter', { Name: '/a', Value: '1', Type: 'String' });
 

@@ -42,7 +42,7 @@ const machineOf = (definition: object, more: Partial<StatesDependencies> = {}) =
 
 const refusedAs = (code: string) => expect.objectContaining({ code });
 
-test('StartExecution with the same name and input returns the running execution, and starts no other', async () => {
+test('StartExecution with the same name and input returns the running execution instead of starting another', async () => {
   const { call, start, stateMachineArn, clock, states } = machineOf(wait);
   const first = await call('StartExecution', { stateMachineArn, name: 'a', input: '{"x":1}' });
   await clock.advance(1_000);
@@ -52,7 +52,7 @@ test('StartExecution with the same name and input returns the running execution,
   await states.stop();
 });
 
-test('DescribeExecution shows an execution until its end', async () => {
+test('DescribeExecution reports an execution through to its end', async () => {
   const { start, call, clock, metrics } = machineOf(wait);
   const executionArn = await start('a', '{"x":1}');
   expect(await call('DescribeExecution', { executionArn })).toMatchObject({ status: 'RUNNING', input: '{"x":1}' });
@@ -79,7 +79,7 @@ test('StopExecution aborts an execution with the given reason', async () => {
   expect(metrics).toContain('ExecutionsAborted');
 });
 
-test('a redriven execution continues under the same ARN, and counts its redrives', async () => {
+test('a redriven execution continues under the same ARN and counts its redrives', async () => {
   const { clock, call, start } = machineOf(wait);
   const executionArn = await start('a');
   const describe = () => call('DescribeExecution', { executionArn });

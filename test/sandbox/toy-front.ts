@@ -9,12 +9,12 @@ import { Network } from '../../sandbox/network.ts';
 export const account = '111122223333';
 export const roleArn = `arn:aws:iam::${account}:role/toy`;
 export const admin = { accessKeyId: 'AKIDADMIN', secretAccessKey: 'secret' };
-/** Credentials of `roleArn`. */
+/** Credentials for `roleArn`. */
 export const toy = { accessKeyId: 'AKIDTOY', secretAccessKey: 'secret' };
 
 type Answers = Partial<Record<ServiceId, Record<string, Operation>>>;
 
-/** A front over services that the test defines. `inputs` are the inputs of their operations, in order. */
+/** A front for services that the test defines. `inputs` records the inputs of their operations, in order. */
 export const toyFront = (answers: Answers, more: Partial<FrontOptions> = {}) => {
   const clock = more.clock ?? realClock;
   const history = new History(clock);
@@ -47,7 +47,7 @@ export const toyFront = (answers: Answers, more: Partial<FrontOptions> = {}) => 
   return { front, network, history, iam, inputs, calls };
 };
 
-/** A signed request for an endpoint of us-west-2. */
+/** A signed request for an endpoint in us-west-2. */
 export const signed = (
   service: ServiceId,
   headers: Readonly<Record<string, string>>,

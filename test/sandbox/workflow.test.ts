@@ -11,7 +11,7 @@ import { type ManualClock, manualClock } from '../support/manual-clock.ts';
 
 const arnOf = (name: string) => `arn:aws:lambda:us-east-1:111122223333:function:${name}`;
 
-/** Functions by name. Each gets the payload, and returns its result or throws. */
+/** Functions by name. Each receives the payload and returns a result or throws. */
 type Functions = Readonly<Record<string, (payload: unknown, call: TaskInvocation) => unknown>>;
 
 /** The error that a function throws to fail as a deployed function does. */
@@ -27,12 +27,12 @@ interface Run {
   readonly execution: Execution;
   readonly clock: ManualClock;
   readonly tokens: TaskTokens;
-  /** Names of the functions in the order of their calls. */
+  /** The function names, in call order. */
   readonly called: readonly string[];
   readonly alive: { promise: Promise<void> };
-  /** Types of the history's events so far. */
+  /** The types of the history events so far. */
   readonly events: () => (string | undefined)[];
-  /** Returns how the execution ended. Throws if it still runs after a minute of the clock. */
+  /** Returns the execution's result. Throws if it is still running after a simulated minute. */
   readonly ended: () => Promise<Outcome>;
 }
 
@@ -75,7 +75,7 @@ const execute = (
     events: () => execution.log.events.map(({ type }) => type),
     ended: async () => {
       await clock.advance(60_000);
-      return await Promise.race([execution.settled, Promise.reject(new Error('it still runs after a minute'))]);
+      return await Promise.race([execution.settled, Promise.reject(new Error('it is still running after a minute'))]);
     },
   };
 };
@@ -87,12 +87,12 @@ const task = (name: string, fields: object = {}) => ({
   ...fields,
 });
 
-/** A state machine with one state, called `Only`. */
+/** A state machine with one state, named `Only`. */
 const only = (state: object, more: object = {}) => ({ StartAt: 'Only', States: { Only: state, ...more } });
 
 const outputOf = (outcome: Outcome): unknown => (outcome.status === 'SUCCEEDED' ? JSON.parse(outcome.output) : outcome);
 
-test('the context object has the execution, the machine and the state, in branches too', async () => {
+test('the context object has the execution, the state machine and the state, including in branches', async () => {
   const read = {
     Type: 'Pass',
     Parameters: {
@@ -178,7 +178,7 @@ test('TimeoutSeconds ends an attempt with States.Timeout, which States.ALL catch
 const never = () => new Promise(() => {});
 const branch = (name: string, state: object) => ({ StartAt: name, States: { [name]: state } });
 
-test('a failed branch also ends the other branches', async () => {
+test('a failed branch also stops the other branches', async () => {
   const functions = {
     slow: never,
     bad: () => Promise.reject(new FunctionError({ errorType: 'Broken' })),
@@ -199,7 +199,7 @@ test('a failed branch also ends the other branches', async () => {
   expect(run.events()).toContain('ParallelStateFailed');
 });
 
-test('a stopped execution is ABORTED at once, whatever it waits for', async () => {
+test('a stopped execution is ABORTED immediately, whatever it is waiting for', async () => {
   for (const state of [
     task('f'),
     { Type: 'Wait', Seconds: 600, End: true },
@@ -221,7 +221,7 @@ const waiting = (fields: object = {}) => ({
   ...fields,
 });
 
-/** Starts a state machine whose function keeps the task tokens that it gets. */
+/** Starts a state machine whose function stores the task tokens that it receives. */
 const asked = async (state: object, more: object = {}) => {
   const tokens: string[] = [];
   const ask = (payload: unknown) => {
@@ -240,7 +240,7 @@ test('the output of a task with a token is what SendTaskSuccess sends, not what 
   expect(outputOf(await run.ended())).toEqual({ approval: { approved: true } });
 });
 
-test('the error of SendTaskFailure can be caught by its name', async () => {
+test('a SendTaskFailure error can be caught by name', async () => {
   const Catch = [{ ErrorEquals: ['ApprovalDeclined'], Next: 'After' }];
   const { run, token } = await asked(waiting({ Catch }), { After: { Type: 'Succeed' } });
   run.tokens.fail(token, { error: 'ApprovalDeclined', cause: 'not now' });

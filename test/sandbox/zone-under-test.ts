@@ -10,7 +10,7 @@ export const ZONE = 'Z0SESSIONS0EXAMPLE';
 export const EAST = 'sessions-use1.sbx001.ng.0001.use1.cache.amazonaws.com';
 export const WEST = 'sessions-usw2.sbx001.ng.0001.usw2.cache.amazonaws.com';
 
-/** A private zone `example.internal.` and its DNS answers. Changes have no delay unless one is given. */
+/** A private zone `example.internal.` and its DNS responses. Changes have no delay unless one is given. */
 export const zoneUnderTest = ({ apply = 0, insync = 0 } = {}) => {
   const clock = manualClock();
   const history = new History(clock);
@@ -32,7 +32,7 @@ export const zoneUnderTest = ({ apply = 0, insync = 0 } = {}) => {
     });
   const list = async (input: object = {}) => {
     const answer = await call('ListResourceRecordSets', { HostedZoneId: ZONE, ...input });
-    // The cast names the output type of the operation.
+    // The cast specifies the operation's output type.
     return answer as { ResourceRecordSets: ResourceRecordSet[]; IsTruncated: boolean } & Record<string, unknown>;
   };
   return { clock, history, delays, route53, call, change, list, resolver };
@@ -49,7 +49,7 @@ export const set = (Name: string, Type: string, ...values: readonly string[]) =>
 
 export const cname = (target: string, name = 'sessions.example.internal') => set(name, 'CNAME', target);
 export const txt = (text: string, name = '_failover.sessions.example.internal') => set(name, 'TXT', `"${text}"`);
-/** A zone with the records that the refused changes conflict with. */
+/** A zone with the records that the rejected changes conflict with. */
 const populatedZone = async () => {
   const zone = zoneUnderTest();
   await zone.change(
@@ -60,7 +60,7 @@ const populatedZone = async () => {
   return zone;
 };
 
-/** Checks that a batch is refused with exactly these messages, and that nothing changes. */
+/** Checks that a batch is rejected with exactly these messages and that nothing changes. */
 export const expectRefused = async (changes: readonly Change[], messages: readonly string[]) => {
   const { change, list, history } = await populatedZone();
   const before = await list();

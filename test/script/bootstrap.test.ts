@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { type Ran, run } from './run-script.ts';
 
-/** The programs of a minimal system. */
+/** The programs on a minimal system. */
 const basics = ['bash', 'cat', 'cksum', 'chmod', 'dirname', 'env', 'mkdir', 'mktemp', 'rm', 'tail'];
 
 let clone: string;
@@ -50,7 +50,7 @@ beforeEach(() => {
 
 afterEach(() => rmSync(clone, { recursive: true, force: true }));
 
-test('bootstrap installs the packages once, and again after a change of the lock file', async () => {
+test('bootstrap installs the packages once, and again after the lock file changes', async () => {
   expect(await bootstrap()).toEqual({ status: 0, out: '', err: 'bootstrap: installing packages (npm ci)\n' });
   expect(await bootstrap()).toEqual({ status: 0, out: '', err: '' });
   writeFileSync(join(clone, 'package-lock.json'), '{"lockfileVersion":3}');
@@ -58,7 +58,7 @@ test('bootstrap installs the packages once, and again after a change of the lock
   expect(ran().match(/^npm ci/gm)).toHaveLength(2);
 });
 
-test('bootstrap repeats a failed installation', async () => {
+test('bootstrap retries a failed installation', async () => {
   program('npm', 'mkdir -p node_modules', 'exit 1');
   expect(await bootstrap()).toMatchObject({ status: 2, err: expect.stringContaining('bootstrap: npm ci failed') });
   await bootstrap();
@@ -72,7 +72,7 @@ test.each([
     () => program('node', 'case "$1" in -p) echo 18 ;; -v) echo v18.1.0 ;; esac'),
     /^bootstrap: Node v18.1.0 is too old: install Node 20 or later .*\n$/,
   ],
-])('bootstrap stops with one line and status 2 if there is %s', async (_, spoil, says) => {
+])('bootstrap exits with one line and status 2 if there is %s', async (_, spoil, says) => {
   spoil();
   expect(await bootstrap()).toEqual({ status: 2, out: '', err: expect.stringMatching(says) });
 });
@@ -104,7 +104,7 @@ test('bootstrap installs a server with sudo, or prints the command for root', as
   expect(await bootstrap()).toMatchObject({ status: 0, err: expect.stringContaining('(sudo apt-get install') });
 });
 
-test('after a failure of the package manager, bootstrap prints its last lines and the command to repeat', async () => {
+test('if the package manager fails, bootstrap prints its last lines and the command to retry', async () => {
   await withoutServer('root');
   program('apt-get', 'echo "E: no network" >&2; exit 100');
   const { status, err } = await bootstrap();

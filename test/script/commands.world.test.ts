@@ -25,13 +25,13 @@ const taken = async (host: string): Promise<string> => {
   return String(Reflect.get(Object(server.address()), 'port'));
 };
 
-test('sandbox up with a port that is in use says so in one line, and ends with status 2', async () => {
+test('sandbox up reports a port that is in use in one line and exits with status 2', async () => {
   const port = await taken('127.0.0.1');
   const err = expect.stringMatching(`^(.* …\n)+sandbox: port ${port} is in use: choose another with --port\n$`);
   expect(await sandbox('up', '--demo', '--port', port)).toEqual({ status: 2, out: '', err });
 });
 
-test('sandbox up shows its steps, and Ctrl-C during them ends it without a word, and leaves nothing behind', async () => {
+test('sandbox up shows its steps, and Ctrl-C during startup stops it silently and leaves nothing behind', async () => {
   const TMPDIR = mkdtempSync(join(tmpdir(), 'test-'));
   ending.push(() => rmSync(TMPDIR, { recursive: true }));
   const args = ['sandbox/main.ts', 'up', '--demo', '--port', '0'];
@@ -53,7 +53,7 @@ test('sandbox up shows its steps, and Ctrl-C during them ends it without a word,
   await eventually(() => !pids.some(isAlive) && readdirSync(TMPDIR).length === 0);
 });
 
-test('sandbox up reads the configuration of its folder, without a warning about package.json', async () => {
+test('sandbox up reads the configuration in its folder, without a warning about package.json', async () => {
   const cwd = mkdtempSync(join(tmpdir(), 'failover-folder-'));
   ending.push(() => rmSync(cwd, { recursive: true }));
   writeFileSync(join(cwd, 'package.json'), '{}');
@@ -63,13 +63,13 @@ test('sandbox up reads the configuration of its folder, without a warning about 
   expect(err).not.toContain('package.json');
 });
 
-test('a drill without a Redis server prints the command that installs one, and ends with status 2', async () => {
+test('a drill without a Redis server prints the command that installs one and exits with status 2', async () => {
   const env = { ...process.env, PATH: resolve('node_modules/.bin') };
   const err = 'script/drill: neither valkey-server nor redis-server is on the PATH: script/bootstrap installs one\n';
   expect(await run(node, ['sandbox/drill.ts'], { env })).toEqual({ status: 2, out: '', err });
 });
 
-test('a drill with --proxy says at once that HAProxy is missing', async () => {
+test('a drill with --proxy reports immediately that HAProxy is missing', async () => {
   const env = { ...process.env, PATH: resolve('node_modules/.bin') };
   const err = expect.stringMatching(/^script\/drill: haproxy is not on the PATH: install .*\n$/);
   expect(await run(node, ['sandbox/drill.ts', '--proxy'], { env })).toEqual({ status: 2, out: '', err });
@@ -80,7 +80,7 @@ test.each([
   ['up --wat', "sandbox: Unknown option '--wat': see npm run sandbox -- --help\n"],
   ['up --demo --config mine.ts', 'sandbox: specify either --demo or --config\n'],
   ['cut us-east-1', 'sandbox: cut expects <region> <region>: see npm run sandbox -- --help\n'],
-])('the invalid command "sandbox %s" prints one line and ends with status 2', async (args, err) => {
+])('the invalid command "sandbox %s" prints one line and exits with status 2', async (args, err) => {
   expect(await sandbox(...args.split(' '))).toEqual({ status: 2, out: '', err });
 });
 

@@ -8,7 +8,7 @@ export interface Ran {
   readonly err: string;
 }
 
-/** Runs a program to its end. */
+/** Runs a program to completion. */
 export const run = async (
   command: string,
   args: readonly string[],
@@ -19,6 +19,6 @@ export const run = async (
   return { status, out, err };
 };
 
-/** Runs a command of `npm run sandbox`. */
+/** Runs an `npm run sandbox` command. */
 export const sandbox = (...args: readonly string[]): Promise<Ran> =>
   run(process.execPath, ['sandbox/main.ts', ...args]);

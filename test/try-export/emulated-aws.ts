@@ -15,9 +15,9 @@ interface Call {
 
 /** An empty account in MiniStack, behind a proxy that can deny calls. */
 export interface EmulatedAws {
-  /** The variables that send every call of a program to it. */
+  /** The environment variables that send all of a program's calls to the emulator. */
   readonly env: Readonly<Record<string, string>>;
-  /** Denies the calls that match while `work` runs. Returns their number. */
+  /** Denies matching calls while `work` runs. Returns the number of denied calls. */
   readonly denying: (matches: (call: Call) => boolean, work: () => Promise<unknown>) => Promise<number>;
   readonly stop: () => Promise<void>;
 }
@@ -63,10 +63,10 @@ export const variablesFor = (port: number): EmulatedAws['env'] => ({
   AWS_SECRET_ACCESS_KEY: 'emulated',
   AWS_EC2_METADATA_DISABLED: 'true',
   AWS_ENDPOINT_URL: `http://127.0.0.1:${port}`,
-  // The provider puts the account before this host. With a proxy, that name need not resolve.
+  // The provider prefixes this host with the account id. With a proxy, that name does not need to resolve.
   AWS_ENDPOINT_URL_S3_CONTROL: `http://localhost:${port}`,
   HTTP_PROXY: `http://127.0.0.1:${port}`,
-  // The proxy opens no tunnel, so a program that ignores the endpoint fails.
+  // The proxy does not open tunnels, so a program that ignores the endpoint fails.
   HTTPS_PROXY: `http://127.0.0.1:${port}`,
 });
 
@@ -91,7 +91,7 @@ const startEmulator = async (tools: string, folder: string) => {
   };
 };
 
-/** Describes a stack only once it has settled, because the AWS CLI would wait 30 s before it asks again. */
+/** Delays describing a stack until it has settled, because the AWS CLI would wait 30 s before polling again. */
 const forward = async (
   port: number,
   call: { readonly incoming: IncomingMessage; readonly url: URL; readonly body: Buffer },

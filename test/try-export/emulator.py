@@ -35,11 +35,11 @@ from ministack import app
 from ministack.services import cloudformation, eventbridge, lambda_svc, scheduler
 from ministack.services.cloudformation import helpers, provisioners
 
-# Nothing triggers a function, and no container of this machine is touched.
+# Nothing triggers a function, and no container on this machine is touched.
 eventbridge.start_scheduler = scheduler.start_scheduler = lambda_svc._ensure_poller = lambda: None
 app._docker_socket_present = lambda: False
 
-# MiniStack lacks these types. Their resources have a name, and do nothing.
+# MiniStack lacks these types. Their resources have a name but do nothing.
 for kind in ("AWS::CloudWatch::CompositeAlarm", "AWS::Route53::HealthCheck", "AWS::Route53::RecordSetGroup"):
     provisioners._RESOURCE_HANDLERS[kind] = {
         "create": lambda name, *_: (name, {"Arn": name, "HealthCheckId": name}),

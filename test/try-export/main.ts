@@ -7,7 +7,7 @@ import { emulateAws } from './emulated-aws.ts';
 import { type Story, stories } from './stories.ts';
 import { type User, userOf } from './user.ts';
 
-// script/try-export installs the tools, and checks the arguments.
+// script/try-export installs the tools and checks the arguments.
 const [tools = '', only] = process.argv.slice(2);
 
 type Start<Who> = (place: { tools: string; folder: string }) => Promise<{ user: Who; stop: () => Promise<void> }>;
@@ -17,7 +17,7 @@ const startUser: Start<User> = async (place) => {
   return { user: userOf(account, place), stop: account.stop };
 };
 
-/** Plays a story in an account of its own, up to the first step that fails. */
+/** Runs a scenario in its own account, stopping at the first failed step. */
 const play = async <Who>(name: string, { story, start }: { story: Story<Who>; start: Start<Who> }): Promise<void> => {
   if (name !== (only ?? name)) return;
   const folder = mkdtempSync(path.join(tmpdir(), 'gdf-try-export-'));

@@ -6,7 +6,7 @@ import { namesIn } from '../../functions/contract/deployment.ts';
 import { pluginsForTofu } from '../support/plugins-for-tofu.ts';
 import type { User } from './user.ts';
 
-/** Steps in their order, by what each shows. */
+/** The steps in order, keyed by what each one shows. */
 export type Story<Who = User> = Readonly<Record<string, (user: Who) => Promise<unknown>>>;
 
 const { backups: _backups, ...withoutBackups } = demo;
@@ -14,7 +14,7 @@ const standby = { name: 'failover-us-west-2', region: 'us-west-2' };
 const flagBucket = namesIn(demo).flagBucket(standby.region);
 const backupBucket = namesIn(demo).backupBucket(standby.region);
 
-/** CloudFormation cannot create a bucket that exists, so its stack rolls back while `work` runs. */
+/** CloudFormation cannot create a bucket that already exists, so its stack rolls back while `work` runs. */
 const whileTaken = async ({ aws }: User, bucket: string, work: () => Promise<unknown>): Promise<void> => {
   await aws(standby.region, `s3 mb s3://${bucket}`);
   await work();
@@ -47,7 +47,7 @@ module "failover" { source = "./failover" }
 `;
 
 const withTofu: Story = {
-  'a first apply that may not read its buckets leaves them tainted, and people untaint them': async (user) => {
+  'a first apply that cannot read its buckets leaves them tainted, and the user untaints them': async (user) => {
     await user.exports(withoutBackups);
     writeFileSync(path.join(user.folder, 'main.tf'), rootModule);
     await user.tofu('init', `-plugin-dir=${pluginsForTofu(user.tools, user.folder)}`);
@@ -67,13 +67,13 @@ const withTofu: Story = {
     await user.templateOf(standby);
   },
   'the next apply updates the stack': applyAndCheck,
-  'the script changes one Region alone': async (user) => {
+  'the script changes only one Region': async (user) => {
     await user.exports(withoutBackups);
     await deployOneRegion(user);
-    // The stack kept this bucket.
+    // The stack retained this bucket.
     await user.aws(standby.region, `s3 rb s3://${backupBucket}`);
   },
-  'an apply of the earlier export takes that change back': async (user) => {
+  'an apply of the earlier export reverts that change': async (user) => {
     await user.exports(demo);
     await applyAndCheck(user);
   },
@@ -101,14 +101,14 @@ const withScript: Story = {
     await user.templateOf(standby);
   },
   'the next call updates the stack': deployAndCheck,
-  'the export of another configuration is refused': async (user) => {
+  'an export of a different configuration is rejected': async (user) => {
     const before = await user.templateOf(standby);
     const datastores = Object.fromEntries(Object.values(demo.datastores).map((each) => ['carts', each]));
     await user.exports({ ...withoutBackups, datastores });
     await assert.rejects(user.script(), /removes their protection.*: (sessions catalog|catalog sessions)\n/);
     assert.deepEqual(await user.templateOf(standby), before);
   },
-  'it removes a cache from one Region alone': async (user) => {
+  'it removes a cache from only one Region': async (user) => {
     await user.exports(withoutBackups);
     await deployOneRegion(user);
   },

@@ -9,12 +9,12 @@ import type { Config } from '../../functions/contract/config.ts';
 import { namesIn } from '../../functions/contract/deployment.ts';
 import type { EmulatedAws } from './emulated-aws.ts';
 
-/** Somebody with a folder of their own, whose programs reach only the emulated account. */
+/** A user with their own folder, whose programs can only reach the emulated account. */
 export const userOf = (account: EmulatedAws, { tools, folder }: { tools: string; folder: string }) => {
   const env = { ...account.env, HOME: folder, PATH: `${path.join(tools, 'bin')}:/usr/bin:/bin` };
   const exported = path.join(folder, 'failover');
 
-  /** Returns what the program printed. Rejects with that if it fails. */
+  /** Returns the program's output, or rejects with it on failure. */
   const run = (program: string, args: readonly string[]): Promise<string> =>
     promisify(execFile)(program, args, { cwd: folder, env, maxBuffer: 2 ** 28 }).then(
       ({ stdout }) => stdout,
@@ -24,7 +24,10 @@ export const userOf = (account: EmulatedAws, { tools, folder }: { tools: string;
   const read = async (region: string, command: string) => JSON.parse(await aws(region, `${command} --output json`));
   const stacks = (): readonly ExportedStack[] => readIndex(exported)?.stacks ?? [];
 
-  /** The template that a stack runs. Fails if code is gone that this template names, because a rollback needs it. */
+  /**
+   * Returns a stack's deployed template. Fails if any code that the template refers to is gone, because a rollback
+   * would need it.
+   */
   const templateOf = async ({ name, region }: Pick<ExportedStack, 'name' | 'region'>): Promise<unknown> => {
     const { TemplateBody } = await read(region, `cloudformation get-template --stack-name ${name}`);
     const objects = await aws(region, `s3 ls --recursive s3://${namesIn(demo).codeBucket(region)}`);
@@ -50,7 +53,7 @@ export const userOf = (account: EmulatedAws, { tools, folder }: { tools: string;
       await run(process.execPath, [path.join(import.meta.dirname, '../../cli/main.ts'), 'export', '--to', exported]);
     },
 
-    /** Fails unless each stack of the export, or the named one, runs its exported template. */
+    /** Fails unless each stack in the export, or the named stack, has its exported template deployed. */
     expectDeployed: async (only?: string): Promise<void> => {
       assert.notEqual(stacks().length, 0);
       for (const stack of stacks().filter(({ name }) => name === (only ?? name))) {
@@ -59,7 +62,7 @@ export const userOf = (account: EmulatedAws, { tools, folder }: { tools: string;
       }
     },
 
-    /** Fails if a stack or a bucket for code is left. Deletes the buckets that stay on purpose. */
+    /** Fails if any stack or code bucket remains. Deletes the buckets that are retained on purpose. */
     expectRemoved: async (): Promise<void> => {
       for (const region of new Set(stacks().map((stack) => stack.region)))
         assert.deepEqual(await read(region, 'cloudformation describe-stacks --query Stacks[].StackName'), []);

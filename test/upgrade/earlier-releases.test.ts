@@ -1,6 +1,6 @@
 import { expectUpgrades, skipped, withRelease } from './played.ts';
 
 withRelease(
-  `Regions are upgraded from earlier releases, also in an outage: each move is made once, and everything agrees in the end${skipped}`,
+  `Regions are upgraded from earlier releases, even during an outage: each move happens once, and everything converges${skipped}`,
   () => expectUpgrades('earlier', 18),
 );

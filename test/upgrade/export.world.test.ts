@@ -15,7 +15,7 @@ import { pluginsForTofu, providersIn } from '../support/plugins-for-tofu.ts';
 import { skipped, withRelease } from './played.ts';
 import { releasedCheckout, sixthRelease } from './released.ts';
 
-/* Terraform destroys what loses its address, and replaces what gets another name or Region. */
+/* Terraform destroys a resource whose address disappears, and replaces one whose name or Region changes. */
 
 const root = mkdtempSync(path.join(tmpdir(), 'gdf-upgrade-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -26,7 +26,7 @@ const offline = { HOME: root, AWS_EC2_METADATA_DISABLED: 'true' };
 const upgrades = { plain: config, compact: { ...config, compact: true } };
 const folders = ['release', ...Object.keys(upgrades)];
 
-/** Exports with the release, and with today's gdf over a copy of that export. */
+/** Exports with the release, and then with the current gdf over a copy of that export. */
 const exportAll = async (): Promise<void> => {
   const exportTo = (folder: string, content: object): string[] => {
     writeFileSync(inRoot(`${folder}.json`), JSON.stringify(content));
@@ -45,7 +45,7 @@ const exportOnce = (): Promise<void> => {
   return exported;
 };
 
-withRelease(`an export over that of ${sixthRelease} keeps the blocks of its stacks and buckets${skipped}`, async () => {
+withRelease(`an export over one from ${sixthRelease} keeps its stack and bucket blocks${skipped}`, async () => {
   await exportOnce();
   const [before, ...after] = folders.map((folder) => ({
     blocks: readFileSync(inRoot(folder, moduleFile), 'utf8').match(
@@ -87,7 +87,10 @@ withTofu(
   },
 );
 
-/** One plan from an empty state, with each export as a module. It asks AWS only for the account, and a mock answers. */
+/**
+ * Creates one plan from an empty state, with each export as a module. Its only AWS call is for the account, which a
+ * mock handles.
+ */
 const planAll = async (): Promise<readonly Planned[]> => {
   const identity = `<Account>${config.account}</Account><Arn>arn:aws:iam::${config.account}:root</Arn>`;
   const sts = createServer((_, response) =>

@@ -19,8 +19,9 @@ import { releasedAssembly, sixthRelease } from './released.ts';
 import { LiveStack } from './stack-update.ts';
 
 /*
- * An upgrade in place at the worst time: us-east-1 is lost, and a failover and a restore are in flight. The templates
- * and bundles are those of the release and of today, and the Redis servers are real. AWS and the update are simulated.
+ * An in-place upgrade at the worst time: us-east-1 is down, and a failover and a restore are in flight. The templates
+ * and bundles come from the release and the current version, and the Redis servers are real. AWS and the stack update
+ * are simulated.
  */
 const [datastore, cache] = ['sessions', 'catalog'];
 const sessions = demo.datastores[datastore] as Datastore;
@@ -36,7 +37,7 @@ withRelease.each([
   ['without compact', config],
   ['that turns compact on', { ...config, compact: true }],
 ])(
-  `runs that began on ${sixthRelease} end well after an upgrade %s${skipped}`,
+  `runs that began on ${sixthRelease} succeed after an upgrade %s${skipped}`,
   async (_, next) => {
     released ??= releasedAssembly(sixthRelease, config);
     const assembly = readAssembly(await assemblyOf(next));
@@ -79,7 +80,7 @@ withRelease.each([
     expect(rolesOfRestart()).toEqual(rolesBefore);
     expect(happened(({ detail }) => /Denied|Unauthorized|AuthorizationError/.test(`${detail?.outcome}`))).toEqual([]);
     expect(happened(({ name }) => name === 'lambda:DeliveryRefused')).toEqual([]);
-    // `UpdateDns` fails while Route 53 is lost with us-east-1.
+    // `UpdateDns` fails while Route 53 is down with us-east-1.
     expect(happened(({ name, detail }) => detail?.functionError && !name.includes('UpdateDns'))).toEqual([]);
     await stop(world);
   },
@@ -95,7 +96,7 @@ const reached = (state: string) =>
 const statusOf = (arn: string) =>
   happened(({ kind, detail }) => kind === 'execution' && arn.endsWith(`:${detail?.execution}`)).at(-1)?.name;
 
-/** Returns the ARNs of a failover that waits for approval, and of a restore that waits for its cluster. */
+/** Returns the ARNs of a failover that is waiting for approval and a restore that is waiting for its cluster. */
 const loseEast = async (): Promise<{ failover: string; restore: string }> => {
   const seen = watch(world);
   world.blackout(east);
@@ -115,14 +116,14 @@ const upgrade = async (stack: LiveStack, assembly: Assembly): Promise<void> => {
     // A schedule may start the old code with its new settings.
     if (action === 'configure' && stack.region === west && checks.includes(name))
       await world.invoke(stack.region, name, { looks: 1 });
-    // This assumes that no invocation outlasts the update, and so none loses its role in the cleanup.
+    // This assumes that no invocation outlasts the update, so none loses its role during the cleanup.
     if (action === 'update') await whenIdle(() => {});
   }
 };
 
 const whenIdle = (act: () => void) => eventually(() => world.lambda.working().length === 0 && act());
 
-/** A fresh run, on today's code alone. */
+/** A new run, entirely on the current code. */
 const switchBack = async (): Promise<void> => {
   await eventually(
     async () => {
@@ -137,7 +138,7 @@ const switchBack = async (): Promise<void> => {
   expect(await resultOf(switchover)).toMatchObject({ outcome: 'lossless' });
 };
 
-/** Fires the schedules of the checks. That of `Probe` is left out, because it would go on for a minute. */
+/** Fires the check schedules, except for `Probe`, which would run for a minute. */
 const fireChecks = async (): Promise<void> => {
   const { schedules } = world.services;
   const all = schedules.list().filter(({ targetArn }) => /^arn:aws:lambda:(?!.*Probe)/.test(targetArn));
@@ -154,6 +155,6 @@ const resultOf = async (execution: string): Promise<unknown> => {
 const write = (name: string, region: string): Promise<number> =>
   withPublished(world, { cache: name, region }, (client) => client.incr('writes'));
 
-/** `Restart` takes the name of its role for its installation. With another name it forgets the restarts that are due. */
+/** `Restart` identifies its installation by its role name. If the name changes, it forgets any pending restarts. */
 const rolesOfRestart = () =>
   [east, west].map((region) => world.lambda.find(namesIn(config).restart, region)?.environment.INSTALLATION);

@@ -1,6 +1,6 @@
 /**
- * Plays outages while some Regions still run a release and others run this version. Prints a JSON line for each outage
- * with its name and its problems. The argument `last` or `earlier` chooses the releases.
+ * Simulates outages while some Regions still run a release and others run this version. Prints a JSON line with each
+ * outage's name and problems. The argument `last` or `earlier` selects the releases.
  */
 import { epochIn, untilAsked, untilKey, untilPaged, untilPublished, untilSettled } from '../scenarios/moves.ts';
 import type { Code } from '../simulation/functions/handlers.ts';
@@ -13,12 +13,12 @@ const minute = 60_000;
 
 interface Upgrade {
   readonly name: string;
-  /** The member Regions that run the release at the beginning. */
+  /** The member Regions that initially run the release. */
   readonly old: readonly ('home' | 'target')[];
-  /** @default the second one */
+  /** @default the second release */
   readonly release?: string;
   readonly takeover?: true;
-  /** The upgrade turns the setting on: until then, `Restart` does nothing. */
+  /** The upgrade turns the setting on. Until then, `Restart` does nothing. */
   readonly ecsServices?: true;
   /** @default 1 */
   readonly promotions?: number;
@@ -47,7 +47,7 @@ const approveAfterUpgrade =
     await promoted(stage);
   };
 
-/** Moves the primary on purpose, and returns the counter that the parameter and every key then hold. */
+/** Runs a switchover, and returns the counter that the parameter and every key contain afterwards. */
 const switchOver = async (stage: Stage, to: string): Promise<number> => {
   await stage.advance(3 * minute);
   await untilSettled(stage);
@@ -57,7 +57,7 @@ const switchOver = async (stage: Stage, to: string): Promise<number> => {
   return stage.see.published(to)?.epoch.counter ?? 0;
 };
 
-/** Starts a workflow for the cache, and gives it and S3's copy the time that they need. */
+/** Starts a workflow for the cache, and waits for it and for S3 replication to finish. */
 const runFor = async (
   stage: Stage,
   [region, workflow]: readonly [string, string],
@@ -69,7 +69,7 @@ const runFor = async (
 
 const upgrades: readonly Upgrade[] = [
   {
-    name: 'the upgrade turns ecsServices on, after a move that people followed by hand: only the next move restarts',
+    name: 'the upgrade turns ecsServices on, after a move that operators handled manually: only the next move restarts',
     old: ['home', 'target'],
     release: lastRelease,
     shape: 'plain',
@@ -95,7 +95,7 @@ const upgrades: readonly Upgrade[] = [
   },
   ...(['home', 'target'] as const).map(
     (old): Upgrade => ({
-      name: `each Region restores a backup of the other, while the ${old} Region runs the last release`,
+      name: `each Region restores a backup from the other, while the ${old} Region runs the last release`,
       old: [old],
       release: lastRelease,
       shape: 'cache-both-ways',
@@ -147,7 +147,7 @@ const upgrades: readonly Upgrade[] = [
       stage.caches.kill(home);
       await runFor(stage, [home, 'restore']);
       if (stage.see.record()?.includes('catalog-use1-b'))
-        throw new Error('clients got a spare that one Region does not know');
+        throw new Error('clients got a spare that one Region does not support');
       upgrade(away);
       for (const each of ['WatchCaches', 'TouchCache']) stage.functions.kill(away, each);
       await runFor(stage, [home, 'restore']);
@@ -183,13 +183,14 @@ const upgrades: readonly Upgrade[] = [
         loseHome(stage);
         await promoted(stage);
         await stage.advance(minute);
-        if (stage.flag.isRaised() !== (old === 'home')) throw new Error('only an upgraded refuge raises the flag');
+        if (stage.flag.isRaised() !== (old === 'home'))
+          throw new Error('only an upgraded takeover Region raises the flag');
       },
     }),
   ),
   ...(['home', 'target'] as const).map(
     (old): Upgrade => ({
-      name: `the home Region is lost, and back before the API shows the roles; the ${old} Region runs the third release`,
+      name: `the home Region is lost and recovers before the API reports the roles; the ${old} Region runs the third release`,
       old: [old],
       release: thirdRelease,
       play: async (stage) => {
@@ -209,7 +210,7 @@ const upgrades: readonly Upgrade[] = [
       play: async (stage, upgrade) => {
         const expectKey = (value: string | undefined): void => {
           const found = stage.regions.map(stage.see.announced);
-          if (found.some((each) => each !== value)) throw new Error(`the keys hold ${found}, not ${value}`);
+          if (found.some((each) => each !== value)) throw new Error(`the keys contain ${found}, not ${value}`);
         };
         expectKey(undefined);
         await stage.people.start(stage.preferred, { mode: 'switchover' });
@@ -237,7 +238,7 @@ const upgrades: readonly Upgrade[] = [
   ),
   ...(['home', 'target'] as const).map(
     (old): Upgrade => ({
-      name: `the primary is moved on purpose, and the ${old} Region runs the release`,
+      name: `a switchover while the ${old} Region runs the release`,
       old: [old],
       play: async (stage) => {
         // With timestamps in the stream, only two Regions of this version can prove that nothing was lost.
@@ -263,20 +264,20 @@ const upgrades: readonly Upgrade[] = [
     },
   },
   {
-    name: 'both are upgraded from the first release while people are asked: their approval counts',
+    name: 'both are upgraded from the first release while approval is pending: the approval counts',
     old: ['home', 'target'],
     release: firstRelease,
     play: approveAfterUpgrade(1),
   },
   {
-    // The release stored no address for the test write, so the approved run lacks a confirmation and holds.
-    name: 'both are upgraded while people are asked: they are asked again',
+    // The release did not store an address for the test write, so the approved run lacks a confirmation and is held.
+    name: 'both are upgraded while approval is pending: approval is requested again',
     old: ['home', 'target'],
     play: approveAfterUpgrade(2),
   },
 ];
 
-/** The functions of a member Region without backups and game days. The first release has just these, and the witness. */
+/** The functions in a member Region without backups or game days. The first release has only these and the witness. */
 const restarted = [...(await releasedHandlers(firstRelease)).keys()].filter((name) => name !== 'Witness');
 
 const playOne = async (
@@ -302,7 +303,7 @@ const playOne = async (
     ((region === 'us-east-1' && old.includes('home')) || (region === 'us-west-2' && old.includes('target')));
   const run = await simulateRun({ seed: 1, scenario, codeIn: (region) => (isOld(region) ? code : undefined) });
   const made = promotionsOf(run);
-  // Each version must be able to read what the other version wrote. The error of refused input names the member.
+  // Each version must be able to read what the other version wrote. The error for rejected input identifies the member.
   const refused = run.history.filter(
     ({ kind, detail }) => kind === 'function' && /ZodError|invalid_type|unrecognized/i.test(String(detail?.error)),
   );
@@ -316,7 +317,7 @@ const playOne = async (
   ];
 };
 
-/** No key is created beside a Region that runs a release, and that Region writes neither `url` nor `address`. */
+/** The key is not created while any Region runs a release, and that Region does not write `url` or `address`. */
 const isLacking = (difference: string, region: string): boolean =>
   new RegExp(`^the key .* nothing$|/(url|address) in ${region} contains nothing,`).test(difference);
 

@@ -8,7 +8,7 @@ const hasRelease = spawnSync('git', ['cat-file', '-e', `${firstRelease}^{commit}
 export const withRelease = hasRelease ? test : test.skip;
 export const skipped = hasRelease ? '' : ` (skipped: ${firstRelease} is not in the history here)`;
 
-/** Plays the upgrades from the last release, or those from the earlier ones. None may have a problem. */
+/** Runs the upgrades from the last release or from the earlier releases, and expects no problems. */
 export const expectUpgrades = (from: 'last' | 'earlier', count: number): void => {
   const args = [...execArgv, 'test/upgrade/play.ts', from];
   const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });

@@ -6,27 +6,30 @@ import type { Config } from '../../functions/contract/config.ts';
 import { temporaryAssembly } from '../../infra/synthesise.ts';
 import { type Code, loadHandlers } from '../simulation/functions/handlers.ts';
 
-/** Later versions must read what a release stored, and must work beside Regions that still run it. */
+/** Later versions must be able to read what a release stored, and must work alongside Regions that still run it. */
 export const lastRelease = 'c108f51f';
 
-/** It has no empty restores. */
+/** Does not support empty restores. */
 export const sixthRelease = '5c0a4a8d';
 
-/** It dates no move. */
+/** Does not date its moves. */
 export const fourthRelease = 'ddfd381b';
 
-/** It has no key that names the primary. */
+/** Does not have the key that identifies the primary. */
 export const thirdRelease = '644b9caf';
 
-/** It stores no addresses, and has no `dns.takeover`. */
+/** Does not store addresses or support `dns.takeover`. */
 export const secondRelease = '3bc082e';
 
-/** It has no switchovers. */
+/** Does not support switchovers. */
 export const firstRelease = 'b4ee79d';
 
 const root = join(import.meta.dirname, '../..');
 
-/** The folder `functions/` of a release, from the repository's history. Throws if it is missing, as in a shallow clone. */
+/**
+ * Extracts a release's `functions/` folder from the repository's history. Throws if the release is missing, as in a
+ * shallow clone.
+ */
 export const releasedFunctions = (release: string): URL => {
   const directory = join(root, '.sandbox/released', release);
   if (!existsSync(join(directory, 'functions'))) {
@@ -40,12 +43,12 @@ export const releasedFunctions = (release: string): URL => {
 export const releasedHandlers = (release = secondRelease): Promise<ReadonlyMap<string, Code>> =>
   loadHandlers(new URL('handlers/', releasedFunctions(release)));
 
-/** All files of a release. It runs with the packages that are installed today. */
+/** Extracts all of a release's files. They run with the currently installed packages. */
 export const releasedCheckout = (release: string): string => {
   const directory = join(root, '.sandbox/released', `${release}-checkout`);
   if (existsSync(directory)) return directory;
   mkdirSync(dirname(directory), { recursive: true });
-  // Test files run in parallel, and none may find half of the files.
+  // Test files run in parallel and must never see a partial checkout.
   const fresh = mkdtempSync(`${directory}-`);
   const archive = execFileSync('git', ['archive', release, '--', ':!test'], { cwd: root, maxBuffer: 2 ** 27 });
   execFileSync('tar', ['-x', '-C', fresh], { input: archive });

@@ -11,9 +11,9 @@ import { skipped, withRelease } from './played.ts';
 import { releasedAssembly, sixthRelease } from './released.ts';
 import { LiveStack } from './stack-update.ts';
 
-/* What the roles allow after each operation of a simulated stack update. No function runs here. */
+/* Checks what the roles allow after each operation in a simulated stack update. No functions run. */
 
-/** Has every kind of function, and is so large that statements overflow into managed policies. */
+/** Has every kind of function, and is large enough that statements overflow into managed policies. */
 const large = {
   ...manyDatastores(24, { nameLength: 20 }),
   backups: demo.backups,
@@ -38,7 +38,7 @@ withRelease.each([
   ['release', 'compact'],
   ['plain', 'compact'],
 ] as const)(
-  `no function, schedule or workflow lacks a right during an update from %s to %s${skipped}`,
+  `no function, schedule or workflow lacks a permission during an update from %s to %s${skipped}`,
   async (from, to) => {
     const all = await assemblies();
     expect(JSON.stringify(readAssembly(all[to]).stacks)).toContain('OverflowPolicy');
@@ -46,13 +46,16 @@ withRelease.each([
   },
 );
 
-/** The role of a class shrinks to the rights of its first function, while the other functions still use it. */
-withRelease(`turning compact off leaves functions without rights until the update reaches them${skipped}`, async () => {
-  const { compact, plain } = await assemblies();
-  expect(await gapsIn(compact, { to: plain, reversed: false })).toContainEqual(
-    expect.stringMatching(/PublishParameters.* lacks .* after update .*AssessHealthRole/),
-  );
-});
+/** A shared role shrinks to its first function's permissions while the other functions are still using it. */
+withRelease(
+  `turning compact off leaves functions without permissions until the update reaches them${skipped}`,
+  async () => {
+    const { compact, plain } = await assemblies();
+    expect(await gapsIn(compact, { to: plain, reversed: false })).toContainEqual(
+      expect.stringMatching(/PublishParameters.* lacks .* after update .*AssessHealthRole/),
+    );
+  },
+);
 
 const deployed = async (directory: string) => {
   const services = targetsForTest();
@@ -61,8 +64,9 @@ const deployed = async (directory: string) => {
 };
 
 /**
- * Who lacks a right after an operation, although it has that right both before and after the update. So the right to
- * write to a log group that is replaced does not count. In the end, the roles must be those of a first deployment.
+ * Lists the resources that lack a permission after an operation, although they have it both before and after the
+ * update. Permission to write to a replaced log group therefore does not count. At the end, the roles must match a
+ * first deployment.
  */
 const gapsIn = async (from: string, { to, reversed }: { to: string; reversed: boolean }): Promise<string[]> => {
   const [{ stacks, iam }, fresh] = [await deployed(from), await deployed(to)];
@@ -89,7 +93,7 @@ const rolesIn = (iam: Iam) =>
     iam.roles().map(({ arn, policies }) => [arn, policies.map((each) => JSON.stringify(each)).sort()]),
   );
 
-/** What each resource that has a role may do now. */
+/** Returns the current permissions of each resource that has a role. */
 const rightsIn = ({ resources, region }: LiveStack, iam: Iam): Map<string, ReadonlySet<string>> =>
   new Map(
     [...resources].flatMap(([id, { properties }]) => {
@@ -98,10 +102,10 @@ const rightsIn = ({ resources, region }: LiveStack, iam: Iam): Map<string, Reado
     }),
   );
 
-/** A cache. An operation gives a role a new list of policies, or adds to its list. */
+/** A cache. An operation either gives a role a new policy list or appends to its list. */
 const known = new WeakMap<object, { count: number; rights: ReadonlySet<string> }>();
 
-/** Each right is listed without its conditions too, so that it still counts if the update changes them. */
+/** Each permission is also listed without its conditions, so that it still counts if the update changes them. */
 const rightsOf = (policies: readonly PolicyDocument[]): ReadonlySet<string> => {
   const cached = known.get(policies);
   if (cached?.count === policies.length) return cached.rights;

@@ -74,7 +74,7 @@ test.each([
   ['a change of TopicName', topic('other')],
   ['a change of its type', { Pages: { Type: 'AWS::SQS::Queue' } }],
   ['its deletion', {}],
-])('an update refuses what it does not simulate: %s', async (what, next) => {
+])('an update rejects changes that it does not simulate: %s', async (what, next) => {
   const { stack } = await deployed(topic('pages'));
   await expect(stack.update(assemblyOf(next)).next()).rejects.toThrow(
     `stack app, Pages (AWS::SNS::Topic): the update does not simulate ${what}`,

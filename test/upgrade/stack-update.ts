@@ -13,10 +13,10 @@ import {
 import type { Iam } from '../../sandbox/iam.ts';
 
 /*
- * A simulated stack update: first the new and the changed resources, each after those that it needs, and then the cleanup.
+ * A simulated stack update: first the new and changed resources, in dependency order, and then the cleanup.
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks-monitor-stack.html
  *
- * Unlike in AWS, operations take no time, run one after the other, and never roll back. IAM is consistent at once.
+ * Unlike in AWS, operations are instantaneous, run sequentially, and never roll back. IAM is immediately consistent.
  */
 
 const [role, policy, managedPolicy] = ['AWS::IAM::Role', 'AWS::IAM::Policy', 'AWS::IAM::ManagedPolicy'];
@@ -41,7 +41,7 @@ const updatable: Readonly<Record<string, readonly string[]>> = {
   'AWS::CloudWatch::Dashboard': ['DashboardBody'],
 };
 
-/** The sandbox keeps the lines of a deleted log group. */
+/** The sandbox keeps a deleted log group's lines. */
 const deletable = [role, policy, managedPolicy, 'AWS::Logs::LogGroup'];
 
 type Properties = Readonly<Record<string, unknown>>;
@@ -87,8 +87,8 @@ export class LiveStack {
   }
 
   /**
-   * Updates the stack, and pauses after each operation. Throws at a change that is not simulated. CloudFormation may
-   * take independent resources in any order: `reversed` takes them from the end of the template.
+   * Updates the stack, pausing after each operation. Throws on a change that is not simulated. CloudFormation may
+   * process independent resources in any order; `reversed` starts from the end of the template.
    */
   async *update(assembly: Assembly, { reversed = false } = {}): AsyncGenerator<Operation> {
     const before = this.#stack;
@@ -141,7 +141,7 @@ export class LiveStack {
     const { lambda } = this.#targets;
     this.resources.set(resource.logicalId, resource);
     if (resource.type === lambdaFunction) {
-      // The settings for asynchronous invocations are a resource of their own, and outlast the update.
+      // The asynchronous invocation settings are a separate resource and survive the update.
       const { asyncConfig } = lambda.find(resource.ref, this.region) ?? {};
       const deploy: typeof lambda.deploy = (spec) => lambda.deploy({ ...spec, ...(asyncConfig && { asyncConfig }) });
       await this.#deploy(resource, { ...this.#targets, lambda: { ...lambda, deploy } });
@@ -151,8 +151,8 @@ export class LiveStack {
   }
 
   /**
-   * The sandbox's IAM cannot edit or detach one policy. So each role that a resource concerns is built again from the
-   * resources that exist now. That is synchronous, and no request sees it half done.
+   * The sandbox's IAM cannot edit or detach a single policy, so each affected role is rebuilt from the resources that
+   * currently exist. This is synchronous, so no request sees a partial state.
    */
   #renewRoles(changed: LiveResource): void {
     const { iam } = this.#targets;

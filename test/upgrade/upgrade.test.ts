@@ -6,7 +6,7 @@ import { expectUpgrades, skipped, withRelease } from './played.ts';
 import { lastRelease, releasedFunctions, releasedHandlers, secondRelease, sixthRelease } from './released.ts';
 
 withRelease(
-  `Regions are upgraded from the last release one after the other: each move is made once, and everything agrees in the end${skipped}`,
+  `Regions are upgraded from the last release one at a time: each move happens once, and everything converges${skipped}`,
   () => expectUpgrades('last', 4),
 );
 
@@ -19,7 +19,7 @@ withRelease.each([secondRelease, lastRelease])(
   },
 );
 
-withRelease(`beside ${sixthRelease}, no restore brings back what an empty one has left behind${skipped}`, async () => {
+withRelease(`with ${sixthRelease}, no restore recovers data that an empty one discarded${skipped}`, async () => {
   const code = await releasedHandlers(sixthRelease);
   const story: Parameters<typeof told>[1] = async (stage, gdf) => {
     stage.caches.store(home, 300, { prefix: 'job' });

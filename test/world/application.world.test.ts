@@ -22,8 +22,8 @@ import { eventually } from '../support/eventually.ts';
 import { east, failOver, published, reconcile, west } from '../support/world.ts';
 
 /**
- * The two drills of an unchanged application, in cluster mode with TLS and a login. One loss of a Region serves both,
- * and AWS has no delays.
+ * The two drills for an unmodified application, in cluster mode with TLS and authentication. Both share one Region
+ * outage, and AWS has no delays.
  */
 const served = <T>(caches: Readonly<Record<string, T>> = {}) =>
   Object.fromEntries(
@@ -55,24 +55,24 @@ afterAll(async () => {
   await world.stop();
 });
 
-test('after a restore, the application writes again, and has lost only what it wrote after the backup', async () => {
+test('after a restore, the application resumes writing and has only lost what it wrote after the backup', async () => {
   const data = { keys: 100, madeAt: Date.now() };
   const stage = { world, cache: 'catalog', home: east, standby: west, data, say: () => {}, application: ofCatalog };
   await awaitApplication(stage);
   await withPublished(world, { cache: 'catalog', region: east }, (client) => fill(client, data));
   const backedUpAt = Date.now();
   await makeFirstBackups(world);
-  // Both runs mostly wait, so they share the time.
+  // Both runs mostly wait, so they run concurrently.
   const [played] = await Promise.all([loseAndRestore(stage), failOver(world)]);
   const { checks, application: figures } = await followRestore(stage, { played, backedUpAt });
   expect(checks.filter(({ passed }) => !passed)).toEqual([]);
   expect(figures).toContainEqual(expect.objectContaining({ region: west, restarts: 1, outageMs: expect.any(Number) }));
 });
 
-test('after a failover, the application writes again, and the drill counts what the old primary took', async () => {
+test('after a failover, the application resumes writing, and the drill counts the writes that the old primary accepted', async () => {
   await eventually(() => application.follows({ from: west, regions: [west] }));
   const { delays } = world.elasticache;
-  // The old primary is told only after the task beside it has written again.
+  // The old primary is not demoted until the task in its Region has written again.
   Object.assign(delays, { resync: 3_600_000 });
   world.heal(east);
   const inEast = () => {
@@ -110,7 +110,7 @@ jest.spyOn(terminal, 'say').mockImplementation(() => {});
 const rehearse = (run: string, ending: (() => Promise<void>)[]) =>
   rehearsalOf(config, { run, env: ['CACHE=cluster-id'], isDemo: false, json: true }).start(world, ending);
 
-test("the user's server answers at each Region's address, with its variables, and ends with the sandbox", async () => {
+test("the user's server responds at each Region's address with its variables, and stops with the sandbox", async () => {
   const others = descendants().map(({ pid }) => pid);
   const ending: (() => Promise<void>)[] = [];
   const server =
@@ -124,7 +124,7 @@ test("the user's server answers at each Region's address, with its variables, an
   await eventually(() => !started.some(isAlive));
 });
 
-test("after the failover, the manual's entry point logs in with REDIS_URL alone. Without peering, only beside the primary", async () => {
+test("after the failover, the manual's entry point authenticates with only REDIS_URL; without peering, only in the primary Region", async () => {
   const ending: (() => Promise<void>)[] = [];
   const client = `new (require('ioredis'))(env.REDIS_URL, { retryStrategy: null }).on('error', (error) => { said = error.message })`;
   const server = `const { env } = process; let said = 'no path';
@@ -142,7 +142,7 @@ test("after the failover, the manual's entry point logs in with REDIS_URL alone.
   }
 });
 
-test('a command that ends at once ends the sandbox, with one line', async () => {
+test('a command that exits immediately stops the sandbox with a one-line error', async () => {
   const ended: string[] = [];
   await expect(rehearse('exit 127', [async () => void ended.push('sandbox')])).rejects.toThrow(
     /^--run: the command exited with status 127 in \S+ The shell could not run it/,

@@ -20,9 +20,8 @@ import { eventually } from '../support/eventually.ts';
 import { east, failOver, look, published, reconcile, settledWorld, stop, watch, west } from '../support/world.ts';
 
 /**
- * A lost Region on real servers. The programs of docs/clients.md and the clients of the drill write all the time, and
- * the checks of the drill judge the result. The clock of the world is set forward, because this takes a drill two
- * minutes.
+ * A Region outage on real servers. The programs in docs/clients.md and the drill's clients write continuously, and the
+ * drill's checks evaluate the result. The sandbox clock is advanced, because a real-time drill takes two minutes.
  */
 const scene = sceneOf(config);
 let world: World;
@@ -46,16 +45,19 @@ afterAll(async () => {
 });
 
 /**
- * Two checks of the drill do not apply. The servers' clocks were not set forward with the world's, so times to live
- * cannot be compared to the second. And `UpdateDns` fails while Route 53 is down.
+ * Two of the drill's checks do not apply. The servers' clocks were not advanced with the sandbox clock, so TTLs cannot
+ * be compared to the second. Also, `UpdateDns` fails while Route 53 is down.
  */
 const notHere = ['times-to-live-survive', 'functions-healthy'];
 
 const record = () => world.dns.resolver.resolve(scene.record, 'CNAME').answers;
 const milestones = () => milestonesOf(world.history.entries, scene);
-/** Whether a client of the drill now writes to another host than at first. */
+/** Whether a drill client is now writing to a different host than at the start. */
 const hasMoved = ({ acknowledged }: SessionClient) => acknowledged[0]?.host !== acknowledged.at(-1)?.host;
-/** The keys that each program has written since then. One program follows `failover:primary`, the others the parameter. */
+/**
+ * Returns the keys that each program has written since the given time. One program follows `failover:primary`, and the
+ * others read the parameter.
+ */
 const accepted = (since: number) => [
   ...programs.accepted(since),
   ofTheKey.writer.acknowledged(since).map(({ key }) => key),
@@ -85,7 +87,7 @@ test('an alarm can invoke its function with the deployed permission', async () =
 
 let switchedAt = 0;
 
-test('after the loss of the Region and of Route 53, one promotion follows, and clients of the parameter and of the key can write again', async () => {
+test('after the Region and Route 53 go down, there is one promotion, and clients that use the parameter or the key can write again', async () => {
   const seen = watch(world);
   await failOver(world);
   switchedAt = Date.now();
@@ -100,17 +102,17 @@ test('after the loss of the Region and of Route 53, one promotion follows, and c
   await eventually(() => clients.all.some(hasMoved));
 });
 
-/** A pass of `Reconcile` that goes on for up to 45 s, until the old Region returns. */
+/** A `Reconcile` pass that continues for up to 45 s, until the old Region recovers. */
 let waitingPass: Promise<string>;
 
-test('once Route 53 answers, the record changes, and clients of the record can write again', async () => {
+test('once Route 53 responds, the DNS record is updated and DNS clients can write again', async () => {
   world.network.setRoute53('up');
   waitingPass = reconcile(world, west);
   await eventually(() => expect(record()).toMatchObject([{ data: published(world, west)?.primary }]));
   await eventually(() => clients.all.every(hasMoved));
 });
 
-test('when the old Region returns, it follows the new primary, no later write is lost, and every drill check passes', async () => {
+test('when the old Region recovers, it replicates from the new primary, no later writes are lost, and every drill check passes', async () => {
   const seen = watch(world);
   const healedAt = Date.now();
   world.heal(east);
@@ -138,7 +140,7 @@ test('when the old Region returns, it follows the new primary, no later write is
   expect(broken.filter(({ check }) => !notHere.includes(check))).toEqual([]);
 });
 
-test('the report is read through the SDK, or from the journal once Step Functions has forgotten the run', async () => {
+test('the report is read through the SDK, or from the journal once Step Functions no longer has the run', async () => {
   const { all, byDefault } = clients;
   const observation = await observe(world, scene, { clients: all, byDefault, clientsStoppedAt: world.clock.now() });
   const lag = {

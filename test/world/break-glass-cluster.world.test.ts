@@ -7,7 +7,7 @@ import { noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 import { published, watch, west } from '../support/world.ts';
 import { blockOf, type Shell, shellAt, withTools } from './break-glass-page.ts';
 
-/** One shard, because `redis-cli` cannot resolve the names to which other shards would redirect it. */
+/** Uses one shard, because `redis-cli` cannot resolve the names that other shards would redirect it to. */
 let cluster: Cluster;
 let world: World;
 let shell: Shell;
@@ -27,14 +27,14 @@ afterAll(async () => {
 const key = 'failover:primary';
 const primary = () => cluster.nodesIn(west)[0]?.control;
 
-/** Pastes the block with a login that has the access string of docs/deploy.md, and with these settings. */
+/** Pastes the block with these settings, as a user that has the access string from docs/deploy.md. */
 const breakGlass = (settings: Readonly<Record<string, string>>): Promise<string> =>
   shell.paste(
     `export REDISCLI_AUTH=${functionsLogin.password}\n${blockOf('Break glass', { user: functionsLogin.username, dated: 'no', ...settings })}`,
   );
 
-/** The tests run one after the other in the same world, so the counter grows. */
-withTools('the block finds cluster mode, works with TLS, a login and plain parameters, and sets no key', async () => {
+/** The tests run sequentially in the same sandbox, so the counter increases. */
+withTools('the block detects cluster mode, supports TLS, auth and plain parameters, and sets no key', async () => {
   await world.orchestrator.remove();
   const before = '{"epoch":{"counter":9,"region":"us-east-1"}}';
   await shell.paste(
@@ -54,7 +54,7 @@ withTools('the block finds cluster mode, works with TLS, a login and plain param
   expect(await primary()?.exists(key)).toBe(0);
 });
 
-withTools('without a group, the block promotes nothing, and publishes no separation', async () => {
+withTools('without a group, the block does not promote a cluster or publish a separation', async () => {
   const seen = watch(world);
   await breakGlass({ group: '' });
   expect(published(world, west)).toMatchObject({ epoch: { counter: 11 } });

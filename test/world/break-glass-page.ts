@@ -9,15 +9,15 @@ import type { World } from '../../sandbox/world.ts';
 import { pageOf } from '../docs/markdown.ts';
 import { pathOf } from '../support/path-of.ts';
 
-/** The tools that the page's commands need and that are missing here. */
+/** The tools that the page's commands need but that are not installed. */
 const missing = ['aws', 'redis-cli', 'timeout'].filter((command) => !pathOf(command));
 if (spawnSync('python3', ['-c', 'import boto3']).status !== 0) missing.push('boto3');
 
-/** A test that runs the page's commands. If a tool is missing, the test is skipped, and its name says which tool. */
+/** A test that runs the page's commands. If a tool is missing, the test is skipped and its name includes the tool. */
 export const withTools = (name: string, play: () => Promise<void>): void =>
   missing.length === 0 ? test(name, play) : test.skip(`${name} (skipped: no ${missing.join(', no ')} here)`, play);
 
-/** The one block of commands under a heading of the page, with these values in its first lines. */
+/** Returns the only command block under a heading in the page, with these values in its first lines. */
 export const blockOf = (heading: string, settings: Readonly<Record<string, string>> = {}): string => {
   const section = pageOf('docs/runbook.md')
     .text.split(/^#+ /m)
@@ -36,16 +36,18 @@ const withSetting = (block: string, [name, value]: readonly [string, string]): s
 const clients = ['valkey-cli', 'redis-cli', 'redis6-cli'] as const;
 type Client = (typeof clients)[number];
 
-/** A shell in which the page's commands run unchanged. Only the names of the caches are resolved differently. */
+/** A shell in which the page's commands run unmodified. Only the cache names are resolved differently. */
 export interface Shell {
-  /** Runs commands in a new shell. Returns their whole output, or throws the failure. */
+  /** Runs commands in a new shell. Returns their full output, or throws on failure. */
   readonly paste: (commands: string) => Promise<string>;
-  /** The same on a host that has no Redis client but these. Where one is not installed, `redis-cli` plays it. */
+  /**
+   * Like `paste`, but on a host that has only these Redis clients. `redis-cli` stands in for any that is not installed.
+   */
   readonly pasteWith: (clients: readonly Client[], commands: string) => Promise<string>;
   readonly close: () => void;
 }
 
-/** The cache of us-west-2. With TLS, `ca` is its authority, which the person's host would trust. */
+/** The cache in us-west-2. With TLS, `ca` is its CA, which the operator's host would trust. */
 interface Cache {
   readonly ip: string;
   readonly ca?: string;
@@ -64,7 +66,7 @@ export const shellAt = async (world: World, cache: Cache = { ip: '127.0.2.1' }):
   };
 };
 
-/** Replaces only the person's network: each client reaches the name of an endpoint at the sandbox's address. */
+/** Replaces only the operator's network: each client resolves endpoint names to the sandbox's addresses. */
 const putNamesInReach = (tools: string, { ip, ca = '' }: Cache): void => {
   const address = `case "$2" in *.usw2.*) at=${ip} ;; *) exit 9 ;; esac`;
   writeFileSync(path.join(tools, 'ca.pem'), ca);
@@ -74,7 +76,7 @@ const putNamesInReach = (tools: string, { ip, ca = '' }: Cache): void => {
   }
 };
 
-/** A folder for the PATH, with only what the blocks need and these clients. */
+/** A folder for the PATH that contains only these clients and the tools that the blocks need. */
 const bareHost = (tools: string, installed: readonly Client[]): string => {
   const folder = mkdtempSync(path.join(tools, 'host-'));
   for (const name of ['aws', 'bash', 'date', 'grep', 'sed', 'sleep', 'sort', 'timeout', 'tr', ...installed]) {
@@ -84,11 +86,11 @@ const bareHost = (tools: string, installed: readonly Client[]): string => {
   return folder;
 };
 
-/** All shells of this process share one server. */
+/** All shells in this process share one server. */
 let warm: Promise<string | undefined> | undefined;
 
 /**
- * A script that starts `aws` from a process that has imported it. Undefined where Python cannot import it, as with
+ * A script that starts `aws` from a process that has already imported it. Undefined if Python cannot import it, as with
  * version 2.
  */
 const warmAws = async (): Promise<string | undefined> => {
@@ -98,7 +100,7 @@ const warmAws = async (): Promise<string | undefined> => {
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   const lines = createInterface(server.stdout);
   const [python] = await Promise.race([once(lines, 'line'), once(lines, 'close')]);
-  // The server must not keep this process alive. It ends by itself after it.
+  // The server must not keep this process alive. It exits when this process does.
   server.stdout.destroy();
   server.unref();
   return python && `exec "${python}" -S "${program.join('" "')}" "$@"`;
@@ -113,17 +115,17 @@ const environment = (world: World, PATH: string): NodeJS.ProcessEnv => ({
   AWS_ENDPOINT_URL: world.endpoint,
   AWS_ACCESS_KEY_ID: 'test',
   AWS_SECRET_ACCESS_KEY: 'test',
-  // The person's default is the lost Region.
+  // The operator's default Region is the lost Region.
   AWS_DEFAULT_REGION: 'us-east-1',
   AWS_EC2_METADATA_DISABLED: 'true',
   AWS_PAGER: '',
 });
 
 const runScript = async (script: string, env: NodeJS.ProcessEnv): Promise<string> => {
-  // The shell gets a process group of its own, so that an interruption reaches its children.
+  // The shell gets its own process group, so that an interrupt reaches its children.
   const child = spawn('bash', ['-c', script], { env, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
   const interrupt = (): boolean => child.pid !== undefined && process.kill(-child.pid, 'SIGTERM');
-  // The page's waits last minutes.
+  // The page's commands wait for minutes.
   const deadline = setTimeout(interrupt, 50_000);
   let said = '';
   for (const stream of [child.stdout, child.stderr])
@@ -132,6 +134,6 @@ const runScript = async (script: string, env: NodeJS.ProcessEnv): Promise<string
     });
   const status = await new Promise((resolve, reject) => child.once('error', reject).once('close', resolve));
   clearTimeout(deadline);
-  if (status !== 0) throw new Error(`the page's commands ended with ${status}:\n${said}`);
+  if (status !== 0) throw new Error(`the page's commands exited with ${status}:\n${said}`);
   return said;
 };

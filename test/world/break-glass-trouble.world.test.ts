@@ -7,7 +7,7 @@ import { eventually } from '../support/eventually.ts';
 import { east, published, reconcile, watch, west } from '../support/world.ts';
 import { blockOf, type Shell, shellAt, withTools } from './break-glass-page.ts';
 
-/** Break glass where the host, the settings or ElastiCache are not as hoped. Each test has its own world. */
+/** Break glass when the host, the settings or ElastiCache are not as expected. Each test has its own sandbox. */
 let world: World;
 let shell: Shell;
 afterEach(async () => {
@@ -19,7 +19,7 @@ const group = 'ldgnf-sessions';
 const third = 'eu-central-1';
 type Settings = Readonly<Record<string, string>>;
 
-/** us-east-1 is published, and then lost. The API shows new roles only after an hour. */
+/** us-east-1 is published and then goes down. The API does not report new roles for an hour. */
 const loseEast = async (config: Config = demo): Promise<void> => {
   world = await startWorld({ config, delays: noWorldDelays, schedules: 'never' });
   shell = await shellAt(world);
@@ -28,7 +28,7 @@ const loseEast = async (config: Config = demo): Promise<void> => {
   world.blackout(east);
 };
 
-/** Only ElastiCache has the third member. The block needs no stack there. */
+/** The third member only exists in ElastiCache. The block does not need a stack there. */
 const withThird = (): Config => {
   const { sessions } = demo.datastores;
   if (!sessions) throw new Error('the demo has no datastore sessions');
@@ -48,7 +48,7 @@ const expectStop = async (pasted: Promise<string>, why: RegExp): Promise<void> =
 };
 
 for (const client of ['valkey-cli', 'redis6-cli'] as const)
-  withTools(`with only ${client}, one of two members is published before the API shows its role`, async () => {
+  withTools(`with only ${client}, one of two members is published before the API reports its role`, async () => {
     await loseEast();
     const said = await shell.pasteWith([client], breakGlass({ announce: 'yes' }));
     expect(said).toMatch(/SECONDARY associated modifying 2\n.*Do not separate\.\nPublished/);
@@ -56,7 +56,7 @@ for (const client of ['valkey-cli', 'redis6-cli'] as const)
     await expect(shell.pasteWith([client], separate())).rejects.toThrow('sessions-usw2 takes writes');
   });
 
-withTools('without a client, a login or the right ids, the blocks stop before their first change', async () => {
+withTools('without a client, credentials or the right ids, the blocks stop before their first change', async () => {
   await loseEast();
   const seen = watch(world);
   for (const block of [breakGlass, separate]) {
@@ -75,7 +75,7 @@ withTools('without a client, a login or the right ids, the blocks stop before th
   expect(world.elasticache.truth(group)?.status).toBe('available');
 });
 
-withTools('a second paste publishes what the first has promoted, and Reconcile leaves it so', async () => {
+withTools('a second paste publishes what the first promoted, and Reconcile does not undo it', async () => {
   await loseEast();
   const seen = watch(world);
   world.elasticache.delays.promotionWritable = hourMs / 2;
@@ -94,14 +94,14 @@ withTools('a second paste publishes what the first has promoted, and Reconcile l
   expect(published(world, east)?.epoch.counter).toBeLessThanOrEqual(byHand?.epoch.counter ?? 0);
 });
 
-withTools('without test writes, the block needs no client, and waits for the role', async () => {
+withTools('without test writes, the block does not need a client and waits for the role', async () => {
   await loseEast();
   await expectStop(shell.pasteWith([], breakGlass({ verify: 'no', patience: '0' })), /not ready/);
   world.advance(hourMs);
   expect(await shell.pasteWith([], breakGlass({ verify: 'no' }))).toMatch(/PRIMARY.*\nPublished/);
 });
 
-withTools('one of three members is published only once the API shows its role', async () => {
+withTools('one of three members is published only once the API reports its role', async () => {
   await loseEast(withThird());
   await expectStop(shell.paste(breakGlass({ patience: '0' })), /not ready/);
   await westTakesWrites();
@@ -118,7 +118,7 @@ withTools('with an empty group, one of three members is published once it accept
   expect(published(world, west)).not.toHaveProperty('separated');
 });
 
-withTools('a replaced primary that still takes writes is not published', async () => {
+withTools('a replaced primary that still accepts writes is not published', async () => {
   await loseEast();
   const { delays } = world.elasticache;
   const promote = (region: string, id: string): Promise<string> =>
@@ -136,7 +136,7 @@ withTools('a replaced primary that still takes writes is not published', async (
   await expectStop(shell.paste(breakGlass()), /InvalidGlobalReplicationGroupState/);
 });
 
-withTools('a cluster that takes writes while it leaves is not published as a member', async () => {
+withTools('a cluster that accepts writes while it is leaving is not published as a member', async () => {
   await loseEast();
   world.elasticache.behaviour.disassociateWhileModifying = 'allowed';
   world.elasticache.delays.disassociate = hourMs;
@@ -150,7 +150,7 @@ withTools('a named deployment has its own switch and flag, and the usual endpoin
   await loseEast();
   await shell.paste(separate({ deployment: 'trial' }));
   const flags = `failover-flags-${world.account}-${west}`;
-  // This world has only the bucket of the deployment without a name.
+  // This sandbox only has the unnamed deployment's bucket.
   expect(await shell.paste(breakGlass({ deployment: 'staging', flags }))).toContain('NoSuchBucket');
   expect(['trial-failover', 'staging-failover', 'failover'].map(switchUnder)).toEqual(['off', 'off', undefined]);
   expect(published(world, west)).toMatchObject({ primaryRegion: west, separated: true });

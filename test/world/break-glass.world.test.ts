@@ -4,7 +4,7 @@ import type { World } from '../../sandbox/world.ts';
 import { east, look, published, reconcile, refIn, run, settledWorld, stop, watch, west } from '../support/world.ts';
 import { blockOf, type Shell, shellAt, withTools } from './break-glass-page.ts';
 
-/** What people can do with their own tools. The tests run one after the other in the same world. */
+/** The manual procedures, run with the operator's own tools. The tests run sequentially in the same sandbox. */
 let world: World;
 let shell: Shell;
 beforeAll(async () => {
@@ -19,20 +19,20 @@ afterAll(async () => {
 const record = (name = 'sessions.example.internal'): unknown => world.dns.resolver.resolve(name, 'CNAME').answers;
 const members = (group: string) => world.elasticache.truth(group)?.members.map(({ id, role }) => `${id} ${role}`);
 
-/** The key, as a client reads it at the endpoint that us-west-2 publishes. */
+/** The key, as a client reads it from the endpoint that us-west-2 publishes. */
 const announced = async (): Promise<string> => {
   const { primary, port } = published(world, west) ?? {};
   return (await shell.paste(`redis-cli -h ${primary} -p ${port} GET failover:primary`)).trim();
 };
 
-/** Removes our whole deployment, and then loses the primary Region. */
+/** Removes the whole deployment and then takes down the primary Region. */
 const loseEverything = async () => {
   await world.orchestrator.remove();
   world.blackout(east);
   world.network.setRoute53('up');
 };
 
-/** Deploys our stacks again. `Reconcile` then adopts what people published, under its own epoch. */
+/** Redeploys the stacks. `Reconcile` then adopts what the operator published, under its own epoch. */
 const putBack = async () => {
   const byHand = published(world, west);
   await world.orchestrator.putBack();
@@ -66,7 +66,7 @@ withTools('the AWS CLI starts a dry run from one line of JSON, and botocore talk
 });
 
 withTools(
-  'the commands of the runbook promote, publish the parameter, the key, the flag and the record; Reconcile adopts it',
+  'the runbook commands promote and publish the parameter, key, flag and DNS record, and Reconcile adopts the result',
   async () => {
     await loseEverything();
     const seen = watch(world);
@@ -91,7 +91,7 @@ withTools(
   },
 );
 
-withTools('a switchover leads home again, and loses no write', async () => {
+withTools('a switchover fails back without losing any writes', async () => {
   await look(world, [west, east]);
   const { output = '{}' } = await run(world, east, { datastore: 'sessions', mode: 'switchover' });
   expect(JSON.parse(output)).toMatchObject({ outcome: 'lossless' });
@@ -99,7 +99,7 @@ withTools('a switchover leads home again, and loses no write', async () => {
   for (const region of [east, west]) expect(published(world, region)).toMatchObject({ primaryRegion: east });
 });
 
-withTools('a promotion that hangs: the commands of the runbook separate, publish, and rebuild', async () => {
+withTools('if a promotion hangs, the runbook commands separate, publish, and rebuild', async () => {
   await loseEverything();
   Object.assign(world.elasticache.behaviour, {
     failoverWhilePrimaryDark: 'sticks',

@@ -14,7 +14,7 @@ import { makeFirstChecks, watchCachesFirst } from '../../sandbox/world/first-che
 import { assemblyOf, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 import { east, look, run, west } from '../support/world.ts';
 
-/** The deployed functions on real clusters, with TLS and an IAM login. */
+/** The deployed functions on real clusters, with TLS and IAM authentication. */
 const inClusterMode = { clusterMode: true, access: { tls: true, auth: { iam: { user: 'failover' } } } };
 const place = { subnetGroup: 'caches', securityGroups: ['sg-0a0a0a0a'], userGroups: ['app'] };
 const restore = { [east]: { ...place, spare: 'catalog-use1-b' }, [west]: place };
@@ -40,7 +40,7 @@ afterAll(async () => {
   expect(violations).toEqual([]);
 });
 
-/** An ordinary client that has just read the parameter of a Region. */
+/** A standard client that has just read a Region's parameter. */
 const clientOf = (name: string, region: string) => {
   const { configuration, port } = JSON.parse(world.ssm.value(region, names.endpointParameter(name)) ?? '');
   const address = { host: String(world.dns.resolver.resolve(configuration, 'A').answers[0]?.data), port };
@@ -49,7 +49,7 @@ const clientOf = (name: string, region: string) => {
   return client;
 };
 
-/** Writes new keys until a write is refused, and returns those that were accepted. */
+/** Writes new keys until a write is rejected, and returns the accepted keys. */
 const writeUntilRefused = async (client: Cluster) => {
   const accepted: string[] = [];
   for (;;) {
@@ -82,7 +82,7 @@ const restored = async (region: string, request: object) => {
   return JSON.parse(output ?? JSON.stringify({ cause }));
 };
 
-test('a restore beside the cluster in use has the values and the times to live of every shard', async () => {
+test("a restore alongside the active cluster has every shard's values and TTLs", async () => {
   const keys = Array.from({ length: 40 }, (_, index) => `item:${index}`);
   const endsAt = Date.now() + 3_600_000;
   const live = clientOf('catalog', east);
@@ -101,7 +101,7 @@ test('a restore beside the cluster in use has the values and the times to live o
   expect(copy.nodes('master')).toHaveLength(2);
 });
 
-test("the sandbox's commands write to the cluster in use, kill it and revive it", async () => {
+test("the sandbox's commands write to the active cluster, kill it and revive it", async () => {
   const write = () => actions.write(world, ['catalog']);
   const tookIt = ['parameter', 'record'].map((way) =>
     expect.stringContaining(`catalog-use1-b in us-east-1 accepted the write: writes:${way} is 1`),

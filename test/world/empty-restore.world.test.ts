@@ -10,7 +10,10 @@ import { assemblyOf, noWorldDelays, startWorld, type World } from '../../sandbox
 import { eventually } from '../support/eventually.ts';
 import { east, west } from '../support/world.ts';
 
-/** Each kind of cache on real servers: an empty restore in the other Region, and then a restore at home. */
+/**
+ * Each kind of cache on real servers: an empty restore in the recovery Region, followed by a restore in the home
+ * Region.
+ */
 const kinds: Readonly<Record<string, ConfigFlags>> = {
   group: {},
   sharded: { clusterMode: true },
@@ -71,7 +74,7 @@ const emptyAndRestore = async (cache: string) => {
   return [cache, [before, afterEmpty, await jobsIn(cache, east)].map(({ length }) => length)];
 };
 
-test('an empty restore, and the restore after it, bring back no old key', async () => {
+test('neither an empty restore nor the next restore brings back any old keys', async () => {
   const counts = await Promise.all(Object.keys(kinds).map(emptyAndRestore));
   expect(counts).toEqual(Object.keys(kinds).map((cache) => [cache, [200, 0, 0]]));
 }, 400_000);

@@ -19,7 +19,7 @@ const regionsThatStartedBackup = () =>
     .filter(({ name, detail }) => name === 'scheduler:Fired' && String(detail?.target).endsWith(':backup'))
     .map(({ region }) => region);
 
-test('the first backup has no scheduled one to wait for, and the schedules fire one period later', async () => {
+test('the first backup does not wait for a scheduled one, and the schedules fire one period later', async () => {
   world = await startWorld({ config, assembly: await assemblyOf(config), makesFirstBackups: true });
   await watchCachesFirst(world);
   await makeFirstBackups(world);

@@ -15,7 +15,7 @@ import { eventually } from '../support/eventually.ts';
 import { east, west } from '../support/world.ts';
 import { blockOf, shellAt, withTools } from './break-glass-page.ts';
 
-/** A serverless cache with a user group and a lone node, on real servers. One loss of a Region serves both. */
+/** A serverless cache with a user group and a standalone node, on real servers. Both share one Region outage. */
 const cacheOf = async (name: string, cacheKind: 'serverless' | 'node') => ({
   ...Object((await playedConfig({ cacheKind, tls: cacheKind === 'serverless' })).backups?.catalog),
   replicationGroups: { [east]: `${name}-use1`, [west]: `${name}-usw2` },
@@ -37,8 +37,8 @@ afterAll(async () => {
   await world.stop();
 });
 
-test('both kinds are restored with the right values and times to live, and an unchanged application follows', async () => {
-  // A tenth of these keys has expired already.
+test('both kinds are restored with the right values and TTLs, and an unmodified application picks up the new endpoint', async () => {
+  // A tenth of these keys have already expired.
   const data = { keys: 100, madeAt: Date.now() - 60_000 };
   const scenes = Object.keys(backups).map((cache, index) => ({
     ...{ world, cache, home: east, standby: west, data },
@@ -64,14 +64,14 @@ test('both kinds are restored with the right values and times to live, and an un
   expect(checkers.filter(({ id }) => id.startsWith('N')).flatMap(({ check }) => check(record))).toEqual([]);
 });
 
-test('a real server that plays a serverless cache answers INFO as AWS does', async () => {
+test('a real server that simulates a serverless cache responds to INFO as AWS does', async () => {
   const answers = await withPublished(world, { cache: 'carts', region: west }, (client) =>
     Promise.all([client.info('keyspace'), client.info()]),
   );
   expect(answers).toEqual(['', expect.stringMatching(/run_id:0\r\n.*port=6380.*cluster_enabled:1/s)]);
 });
 
-withTools('the commands of the runbook restore a serverless cache by hand, and publish it', async () => {
+withTools('the runbook commands restore a serverless cache manually and publish it', async () => {
   const cache = { region: west, id: 'carts-by-hand' };
   const copies = world.history.entries.filter(({ name }) => name === 's3:replicated').map(({ detail }) => detail?.key);
   const file = copies.find((key) => /^carts-.*-0003\.rdb$/.test(String(key)));

@@ -11,7 +11,7 @@ import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
 import { watchCachesFirst } from '../../sandbox/world/first-checks.ts';
 import { assemblyOf, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 
-/** Two clusters of one cache in a Region, on real servers with TLS and a user group. */
+/** Two clusters for one cache in a Region, on real servers with TLS and a user group. */
 const [home, cache] = ['us-east-1', 'catalog'];
 const place = { subnetGroup: 'caches', securityGroups: ['sg-0a0a0a0a'], userGroups: ['app'] };
 const catalog = {
@@ -37,8 +37,8 @@ const restore = async (request: object) => {
   return JSON.parse(output ?? JSON.stringify({ cause }));
 };
 
-test('a rollback beside the live cluster, and back, ends with the right values and times to live', async () => {
-  // A tenth of these keys has expired already.
+test('a rollback alongside the active cluster, and back again, preserves the values and TTLs', async () => {
+  // A tenth of these keys have already expired.
   const data = { keys: 200, madeAt: Date.now() - 60_000 };
   await asClient((client) => fill(client, data));
   await makeFirstBackups(world);
@@ -62,7 +62,7 @@ test('a rollback beside the live cluster, and back, ends with the right values a
   expect(await seen()).toEqual(live);
 });
 
-test("the sandbox's commands mean the cluster in use", async () => {
+test("the sandbox's commands act on the active cluster", async () => {
   expect(await restore({ existing: true, clusterId: 'catalog-use1-b', accept: true })).toMatchObject({
     outcome: 'published',
   });

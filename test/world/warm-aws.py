@@ -47,7 +47,7 @@ def listen():
             for number, stream in enumerate(socket.recv_fds(self.request, 1, 3)[1]):
                 os.dup2(stream, number)
             sys.argv[1:], environment = marshal.load(self.rfile)
-            # The CLI has noted where its own data is.
+            # The CLI has recorded the location of its own data.
             environment["AWS_DATA_PATH"] = os.environ["AWS_DATA_PATH"]
             os.environ.clear()
             os.environ.update(environment)

@@ -1,4 +1,4 @@
-/** Runs docs/clients/cluster/ioredis.mjs. Each line of input is `[id, action, argument]`. Actions run side by side. */
+/** Runs docs/clients/cluster/ioredis.mjs. Each input line is `[id, action, argument]`. Actions run concurrently. */
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { connect } from '../../../docs/clients/cluster/ioredis.mjs';
@@ -8,7 +8,7 @@ let kept;
 const actions = {
   connect: async ({ members, username, password, caFile, timeoutMs }) => {
     const tls = caFile ? { ca: readFileSync(caFile) } : {};
-    // With these long times, only the wrapper can end a command or a connection.
+    // With these long timeouts, only the wrapper can abort a command or close a connection.
     const redisOptions = { username, password, tls, keyPrefix: 'shop:', disconnectTimeout: 600_000 };
     const options = { redisOptions, slotsRefreshTimeout: 600_000, clusterRetryStrategy: () => 600_000 };
     cache = await connect(members, options, { timeoutMs });

@@ -1,4 +1,4 @@
-"""What driver.mjs does, with docs/clients/cluster/redis_py.py."""
+"""The equivalent of driver.mjs for docs/clients/cluster/redis_py.py."""
 
 import json
 import os
@@ -54,7 +54,7 @@ def run(number, action, argument):
 
 for line in sys.stdin:
     threading.Thread(target=run, args=json.loads(line)).start()
-# As in Node, the process ends only if the wrapper has left nothing running.
+# As in Node, the process exits only if the wrapper has left nothing running.
 for thread in threading.enumerate():
     if thread is not threading.current_thread():
         thread.join()

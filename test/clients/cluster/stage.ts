@@ -9,12 +9,15 @@ import { freePort } from '../../../sandbox/world/datastores.ts';
 import { eventually } from '../../support/eventually.ts';
 
 export const host = 'cache.example';
-/** Clients find the relays under the name that the nodes announce. The nodes reach each other directly. */
+/** Clients reach the relays under the name that the nodes announce. The nodes connect to each other directly. */
 const [ipOfRelays, ip] = ['127.0.0.1', '127.0.1.1'];
 
 export type Member = Awaited<ReturnType<typeof startMember>>;
 
-/** A cluster of two shards. Its endpoint leads to the shard without the keys. The other shard has a replica. */
+/**
+ * A cluster with two shards. Its endpoint resolves to the shard that does not have the keys. The other shard has a
+ * replica.
+ */
 export const startMember = async (servers: Servers) => {
   const start = async () =>
     servers.start({ ip, port: await freePort(), tls: true, cluster: { host, busPort: await freePort() } });
@@ -43,7 +46,7 @@ export const startMember = async (servers: Servers) => {
   };
   const relays = await Promise.all(
     nodes.map(({ port }) => {
-      // In a secondary, the node that CLUSTER SLOTS lists first is a replica too.
+      // In a secondary, the first node that CLUSTER SLOTS lists is also a replica.
       const target = () => ({ host: ip, port: state.isSecondary && port === primary.port ? replica.port : port });
       return relay({ listen: { host: ipOfRelays, port }, target, gate });
     }),
@@ -71,7 +74,7 @@ export class Driver {
       ...process.env,
       SANDBOX_HOSTS: JSON.stringify({ [host]: ipOfRelays }),
       PYTHONPATH: path.join(import.meta.dirname, '../../../docs/clients/cluster'),
-      // Python would parse the system's authorities for each connection.
+      // Python would otherwise parse the system CAs for each connection.
       SSL_CERT_FILE: devNull,
     };
     this.child = spawn(program, args, { cwd: import.meta.dirname, env });
@@ -83,7 +86,7 @@ export class Driver {
     });
   }
 
-  /** Resolves with the action's value or error, or with the log if the process ends first. */
+  /** Resolves with the action's value or error, or with the log if the process exits first. */
   async ask(action: string, argument?: unknown): Promise<{ value?: unknown; error?: string; crash?: string }> {
     const id = ++this.#lastId;
     this.child.stdin.write(`${JSON.stringify([id, action, argument])}\n`);

@@ -11,7 +11,10 @@ export interface Follower {
   readonly stop: () => void;
 }
 
-/** Starts the program for Node on the demo's datastore. The program always uses TLS, and the demo has none: fronts add it. */
+/**
+ * Starts the Node program on the demo's datastore. The program always uses TLS and the demo does not, so TLS fronts are
+ * added.
+ */
 export const followKeyIn = async (world: World): Promise<Follower> => {
   const folder = mkdtempSync(path.join(tmpdir(), 'failover-key-'));
   const certificate = issueCertificate(['localhost'], folder);
@@ -21,7 +24,7 @@ export const followKeyIn = async (world: World): Promise<Follower> => {
     fronts.set(region, await Front.open(certificate, { host: `127.0.${world.regions.indexOf(region) + 1}.1`, port }));
   const writer = new Writer(nodeProgram, {
     members: Object.fromEntries([...fronts].map(([region, front]) => [region, `localhost:${front.port}`])),
-    // A cache without a login takes any password.
+    // A cache without authentication accepts any password.
     login: { username: 'default', password: 'any' },
     caFile: certificate.caFile,
   });

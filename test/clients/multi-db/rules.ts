@@ -4,7 +4,7 @@ import type { Redis } from 'ioredis';
 import { key, type Member, type Stage } from './stage.ts';
 import type { Writer } from './writer.ts';
 
-/** Resolves if the program keeps the rule. `Stage.play` adds the rule that no command is executed twice. */
+/** Resolves if the program follows the rule. `Stage.play` also checks that no command is executed twice. */
 type Rule = (stage: Stage) => Promise<void>;
 
 const neverWrote = async (stage: Stage, member: Member, writer: Writer): Promise<void> =>
@@ -18,7 +18,7 @@ const running = async (stage: Stage): Promise<Writer> => {
   return writer;
 };
 
-/** us-east-1 still names itself, and us-west-2 answers only after it. */
+/** The key in us-east-1 still points to us-east-1, which responds before us-west-2. */
 const deposedAnswersFirst =
   (old: string, newer: string): Rule =>
   async (stage) => {
@@ -28,7 +28,7 @@ const deposedAnswersFirst =
     west.front.setDark(true);
     const writer = stage.start();
     await stage.waitFor('the first health check', () => east.front.keyReads > 0);
-    // The delay of a distant Region.
+    // The latency of a distant Region.
     await wait(100);
     west.front.setDark(false);
     await stage.writesTo(west, writer);
@@ -90,7 +90,9 @@ const noMemberNamed: Rule = async (stage) => {
   await stage.writesTo(west, writer);
 };
 
-/** A failover within us-east-1: the same name leads to another node, and the open connections do not. */
+/**
+ * A failover within us-east-1: the same name resolves to another node, but the open connections stay on the old one.
+ */
 const nodeReplaced =
   (retire: (old: Member) => unknown): Rule =>
   async (stage) => {
@@ -112,13 +114,19 @@ const replyLost: Rule = async (stage) => {
   await stage.writesTo(east, writer);
 };
 
-/** A program waits only about a second for a member's first answer. So these are not played beside other rules. */
+/**
+ * A program only waits about a second for a member's first response, so these rules do not run concurrently with
+ * others.
+ */
 export const rulesOfTheStart: Readonly<Record<string, Rule>> = {
-  'a new process skips a deposed primary that answers first': deposedAnswersFirst('9 us-east-1', '10 us-west-2'),
-  'of two equal counters, the later Region wins': deposedAnswersFirst('2 us-east-1', '2 us-west-2'),
+  'a new process skips a replaced primary that responds first': deposedAnswersFirst('9 us-east-1', '10 us-west-2'),
+  'with equal counters, the later Region wins': deposedAnswersFirst('2 us-east-1', '2 us-west-2'),
 };
 
-/** What every program of docs/clients/multi-db does. The tests run the one for Node, and the bench runs all. */
+/**
+ * The rules for every program in docs/clients/multi-db. The tests run the Node program, and the benchmark runs all of
+ * them.
+ */
 export const rules: Readonly<Record<string, Rule>> = {
   'without the key, a running process writes and a new one waits': withoutKey(
     (redis) => redis.del(key),
@@ -128,12 +136,12 @@ export const rules: Readonly<Record<string, Rule>> = {
     (redis) => redis.multi().del(key).hset(key, 'region', 'us-west-2').exec(),
     (redis) => redis.set(key, '1000000000000 us-west-2'),
   ),
-  'a key that is no UTF-8, or ends in a newline, counts as missing': withoutKey(
+  'a key that is not UTF-8, or ends in a newline, counts as missing': withoutKey(
     (redis) => redis.set(key, Buffer.from('9 us-west-2\xff', 'latin1')),
     (redis) => redis.set(key, '9 us-west-2\n'),
   ),
   'a key of 17 MiB, or with too long a Region, counts as missing': withoutKey(
-    // A server with this limit ends a connection that asks for the whole value.
+    // A server with this limit closes a connection that requests the whole value.
     (redis) =>
       redis
         .multi()
@@ -143,11 +151,13 @@ export const rules: Readonly<Record<string, Rule>> = {
     (redis) => redis.set(key, `9 us-${'w'.repeat(35)}-2`),
   ),
   'a running process ignores an older key that was restored': oldKeyRestored,
-  'while the primary is silent, no other member gets a write': primarySilent,
-  'while the key names no member, none gets a write': noMemberNamed,
-  'it leaves a silent node for the new one of the same name': nodeReplaced(({ front }) => front.abandonConnections()),
-  'it leaves a READONLY node for the new one of the same name': nodeReplaced(({ node, front }) =>
+  'while the primary is unresponsive, no other member gets a write': primarySilent,
+  'while the key does not point to a member, no member gets a write': noMemberNamed,
+  'it leaves an unresponsive node for the new node behind the same name': nodeReplaced(({ front }) =>
+    front.abandonConnections(),
+  ),
+  'it leaves a READONLY node for the new node behind the same name': nodeReplaced(({ node, front }) =>
     node.follow({ host: '127.0.0.1', port: front.port }),
   ),
-  'a command whose reply is lost is not sent again': replyLost,
+  'a command whose reply is lost is not retried': replyLost,
 };

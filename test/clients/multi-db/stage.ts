@@ -20,15 +20,15 @@ export interface Member {
 export interface Setting {
   /** Starts the writer under test. */
   readonly command: readonly string[];
-  /** For localhost. */
+  /** A certificate for localhost. */
   readonly certificate: Certificate;
-  /** A wait fails after this time. */
+  /** The timeout for each wait. */
   readonly patienceMs: number;
 }
 
 /**
- * Two real servers that demand TLS and a login. Both take writes and neither copies the other, so the place of a key
- * shows which of them executed its command. No orchestrator runs: the caller sets `failover:primary`.
+ * Two real servers that require TLS and authentication. Both accept writes and neither replicates, so a key's location
+ * shows which server executed its command. There is no orchestrator: the caller sets `failover:primary`.
  */
 export class Stage {
   readonly east: Member;
@@ -37,7 +37,7 @@ export class Stage {
   readonly #fleet: Fleet;
   readonly #writers: Writer[] = [];
 
-  /** Plays on a new stage, and then checks that no command was executed twice. Leaves nothing running. */
+  /** Runs on a new stage, checks that no command was executed twice, and cleans up. */
   static async play<Result>(setting: Setting, act: (stage: Stage) => Promise<Result>): Promise<Result> {
     const cleanup = new Cleanup();
     try {
@@ -83,7 +83,7 @@ export class Stage {
     return writer;
   }
 
-  /** From now on, new connections to the member reach another node, which has the same key. */
+  /** Routes new connections to the member to another node that has the same key. */
   async replaceNode(member: Member): Promise<void> {
     const spare = this.#fleet.node('spare');
     await spare.control.set(key, String(await member.node.control.get(key)));
@@ -96,13 +96,16 @@ export class Stage {
     assert.ok(await until(holds, { isOver: () => performance.now() > end }), `waited in vain for ${what}`);
   }
 
-  /** Waits until the member has been asked for the key so often that a client must have acted on the first answer. */
+  /**
+   * Waits until the key has been read from the member so many times that a client must have acted on the first
+   * response.
+   */
   async checked({ front }: Member): Promise<void> {
     const enough = front.keyReads + 4;
     await this.waitFor('health checks', () => front.keyReads >= enough);
   }
 
-  /** Waits until the writer has three new writes in a row acknowledged by this member. */
+  /** Waits until this member has acknowledged three consecutive new writes from the writer. */
   async writesTo({ node }: Member, writer: Writer): Promise<void> {
     const since = Date.now();
     await this.waitFor(`writes to ${node.id}`, async () => {
@@ -111,14 +114,14 @@ export class Stage {
     });
   }
 
-  /** Waits until the writer has failed twice in a row, both times after this call. */
+  /** Waits until the writer has failed twice in a row after this call. */
   async fails(writer: Writer): Promise<void> {
     const from = writer.written.length;
     const last = () => writer.written.slice(from).slice(-2);
     await this.waitFor('failed writes', () => last().length === 2 && last().every(({ error }) => error !== undefined));
   }
 
-  /** The keys of the writer's commands that the member has executed. */
+  /** Returns the keys of the writer's commands that the member has executed. */
   executedBy({ node }: Member, { name }: Writer): Promise<string[]> {
     return node.control.keys(`${name}:*`);
   }
@@ -130,13 +133,13 @@ export class Stage {
   }
 }
 
-/** Like many an application, the user may run neither `INFO` nor `ROLE`. */
+/** As in many applications, the user is not allowed to run `INFO` or `ROLE`. */
 const startNode = async (node: RedisNode): Promise<void> => {
   await node.start();
   await node.control.acl('SETUSER', login.username, 'on', `>${login.password}`, '~*', '+@all', '-@dangerous');
 };
 
-/** How often each key of a writer was incremented on this server. */
+/** Returns the number of times that each writer key was incremented on this server. */
 export const countersIn = async (redis: Redis): Promise<ReadonlyMap<string, number>> => {
   const keys = await redis.keys('writer-*');
   const values = keys.length === 0 ? [] : await redis.mget(keys);

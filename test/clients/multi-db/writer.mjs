@@ -1,4 +1,4 @@
-/** `writer.mjs node-redis <program|defaults>`: the writer for Node that writer.ts describes. */
+/** `writer.mjs node-redis <program|defaults>`: the Node writer that writer.ts describes. */
 import { setTimeout as wait } from 'node:timers/promises';
 import { createMultiDbClient } from 'redis';
 import { connect } from '../../../docs/clients/multi-db/node-redis.mjs';

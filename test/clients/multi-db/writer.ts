@@ -3,22 +3,22 @@ import path from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Written } from '../programs.ts';
 
-/** The result of one `INCR` of a key of its own. `sentAt` and `at` are its start and its end, by the machine's clock. */
+/** The result of one `INCR` of a unique key. `sentAt` and `at` are its wall-clock start and end times. */
 export interface Increment extends Written {
   readonly sentAt: number;
 }
 
-/** Where a writer writes. */
+/** The cache that a writer connects to. */
 export interface Cache {
   /** Each member's endpoint as `host:port`, by Region. */
   readonly members: Readonly<Record<string, string>>;
   readonly login: { readonly username: string; readonly password: string };
   readonly caFile: string;
-  /** What else the writer needs, for example to resolve the members' names. */
+  /** Additional environment variables for the writer, for example to resolve the members' names. */
   readonly env?: NodeJS.ProcessEnv;
 }
 
-/** Starts the writer for Node. The caller appends the library, and `program` or `defaults`. */
+/** The command for the Node writer. The caller appends the library and `program` or `defaults`. */
 export const nodeWriter: readonly string[] = [
   process.execPath,
   '--import',
@@ -31,9 +31,9 @@ export const nodeProgram: readonly string[] = [...nodeWriter, 'node-redis', 'pro
 let started = 0;
 
 /**
- * A process with one multi-database client. It increments a new key, prints an `Increment` as a line of JSON, waits
- * 100 ms, and repeats. Until it has a client, each round tries to connect first. It ends when its standard input does, so
- * it never outlives this process.
+ * A process with one multi-database client. It increments a new key, prints an `Increment` as a line of JSON, waits 100
+ * ms, and repeats. Until it has a client, each iteration tries to connect first. It exits when its standard input
+ * closes, so it never outlives this process.
  */
 export class Writer {
   readonly name = `writer-${++started}`;
@@ -54,7 +54,7 @@ export class Writer {
       SSL_CERT_FILE: caFile,
     };
     const cwd = path.join(import.meta.dirname, '../../..');
-    // Detached, so that Ctrl-C does not look like a failure of the writer.
+    // Detached, so that Ctrl-C does not look like a writer failure.
     const child = spawn(command, args, { cwd, env: { ...process.env, ...settings, ...env }, detached: true });
     this.#child = child;
     createInterface(child.stdout).on('line', (line) => line.startsWith('{') && this.#written.push(JSON.parse(line)));
@@ -66,17 +66,17 @@ export class Writer {
       lastWords = error.message;
     });
     child.once('close', () => {
-      if (!child.killed) this.#failure = new Error(`the writer \`${args.slice(-2).join(' ')}\` ended: ${lastWords}`);
+      if (!child.killed) this.#failure = new Error(`the writer \`${args.slice(-2).join(' ')}\` exited: ${lastWords}`);
     });
   }
 
-  /** Every result so far. Throws if the process has ended by itself. */
+  /** Every result so far. Throws if the process has exited unexpectedly. */
   get written(): readonly Increment[] {
     if (this.#failure) throw this.#failure;
     return this.#written;
   }
 
-  /** The writes that were sent since then, and acknowledged. */
+  /** Returns the acknowledged writes that were sent since the given time. */
   acknowledged(since = 0): readonly Increment[] {
     return this.written.filter(({ sentAt, error }) => error === undefined && sentAt >= since);
   }

@@ -17,7 +17,7 @@ export const group = 'ldgnf-sessions';
 const account = '111122223333';
 const roleArn = `arn:aws:iam::${account}:role/pipeline`;
 
-/** The sandbox's ElastiCache on loopback. Programs call it as a role that may do all that `deny` leaves. */
+/** The sandbox's ElastiCache on loopback. Programs call it with a role that allows everything except `deny`. */
 export const startAccount = async (deny: unknown) => {
   const clock = manualClock();
   const history = new History(clock);
@@ -35,7 +35,7 @@ export const startAccount = async (deny: unknown) => {
     credentials: { get: () => ({ kind: 'role', roleArn, session: 'apply' }) },
   }).listen({ host: '127.0.0.1', port: 0 });
 
-  /** An administrator's call, and the time that it needs. */
+  /** Makes a call as an administrator and advances the clock until it completes. */
   const call = async (operation: string, { region, ...input }: { region: string; [member: string]: unknown }) => {
     await callService(elasticache.service, region)(operation, input);
     await clock.advance(3_600_000);

@@ -9,7 +9,7 @@ const [forget, swapped = ''] = codeUnder(manual, 'After a separation or a restor
 const [forgetOld, kept = ''] = codeUnder(manual, 'Keep a restored cluster');
 
 export const deny: unknown = JSON.parse(codeUnder(manual, 'A Deny for every tool')[0]);
-/** The arguments of the manual's command. */
+/** The arguments of the command in the manual. */
 export const forgetDeleted: readonly string[] = forget.trim().split(' ').slice(1);
 
 export const forgetReplaced: readonly string[] = forgetOld.trim().split(' ').slice(1);
@@ -19,14 +19,14 @@ export const groupType = 'aws_elasticache_global_replication_group';
 
 const nodes =
   'description = "ours"\nnum_cache_clusters = 2\nautomatic_failover_enabled = true\nmulti_az_enabled = true';
-/** What `# …` stands for, by the name of the resource. */
+/** The text that `# …` stands for, by resource name. */
 const omitted: Readonly<Record<string, string>> = {
   east: `region = "${east.region}"\n${nodes}`,
   west: `region = "${west.region}"\n${nodes}`,
   catalog: nodes,
 };
 
-/** Writes out each `# …`, with the manual's `lifecycle` block or without it. */
+/** Expands each `# …`, with or without the manual's `lifecycle` block. */
 const complete = (code: string, hasBlocks: boolean): string =>
   code.replace(/"(\w+)" \{\n +# …/g, (start, name) =>
     [start, omitted[name], hasBlocks ? blockOf(name) : ''].join('\n'),
@@ -63,7 +63,7 @@ export const guarded: string = complete(original, true);
 export const rebuilt: string = complete(swapped, true);
 export const keptSpare: string = complete(kept, true);
 
-/** Stands for a resource that cannot be changed in place, and takes a value from the new primary. */
+/** Represents a resource that cannot be updated in place and uses a value from the new primary. */
 export const dependent = `
 resource "terraform_data" "dependent" {
   triggers_replace = ${clusterType}.west.port

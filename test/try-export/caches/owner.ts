@@ -14,12 +14,12 @@ provider "aws" {
 }
 `;
 
-/** Somebody whose own Terraform code holds the caches, and whose pipeline has the manual's Deny. */
+/** A user who manages the caches with their own Terraform code, and whose pipeline has the manual's Deny statement. */
 export const startOwner = async ({ tools, folder }: { tools: string; folder: string }) => {
   const { env, stop, ...account } = await startAccount(deny);
   const options = { cwd: folder, env: { ...env, HOME: folder, TF_CLI_ARGS: '-no-color' } };
 
-  /** Returns what OpenTofu printed. Rejects with that if it fails. */
+  /** Returns OpenTofu's output, or rejects with it on failure. */
   const tofu = (...args: readonly string[]): Promise<string> =>
     promisify(execFile)(path.join(tools, 'bin/tofu'), args, options).then(
       ({ stdout }) => stdout,
@@ -35,7 +35,7 @@ export const startOwner = async ({ tools, folder }: { tools: string; folder: str
     tofu,
     init: (code: string) => withCode(code, ['init', `-plugin-dir=${pluginsForTofu(tools, folder)}`]),
     apply: (code: string) => withCode(code, ['apply', '-auto-approve']),
-    /** The planned changes, sorted, such as `replace west`. */
+    /** Returns the sorted planned changes, such as `replace west`. */
     plan: async (code: string, ...args: string[]): Promise<readonly string[]> =>
       (await withCode(code, ['plan', '-json', ...args]))
         .trim()

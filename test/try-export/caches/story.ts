@@ -50,7 +50,7 @@ const failover: Story<Owner> = {
     assert.equal(elasticache.truth(group), before);
     assert.doesNotMatch(await tofu('state', 'list'), /dependent/);
   },
-  'once the primary is home, the plan without the blocks only brings that resource back': async ({ promote, plan }) => {
+  'after failing back, the plan without the blocks only brings that resource back': async ({ promote, plan }) => {
     await promote(east);
     assert.deepEqual(await plan(unguarded + dependent), ['create dependent']);
   },
@@ -83,7 +83,12 @@ const separation: Story<Owner> = {
 };
 
 const restore: Story<Owner> = {
-  'after a restore at home, only the block keeps the cluster': async ({ elasticache, deleteCluster, apply, plan }) => {
+  'after a restore in the home Region, only the block keeps the cluster': async ({
+    elasticache,
+    deleteCluster,
+    apply,
+    plan,
+  }) => {
     elasticache.addReplicationGroup({ ...catalog, description: 'ours' });
     await apply(rebuilt + cacheIn(catalog) + importOf(`${clusterType}.catalog`, catalog));
     await deleteCluster(catalog);
@@ -126,5 +131,5 @@ const restore: Story<Owner> = {
   },
 };
 
-/** What docs/terraform.md says about caches that the user's own Terraform owns. */
+/** Verifies what docs/terraform.md says about caches that the user manages with Terraform. */
 export const ownedCaches: Story<Owner> = { ...failover, ...separation, ...restore };
