@@ -21,7 +21,7 @@ sideBySide({
     const crowd = Array.from({ length: 100 }, () => proxy.connect());
     await eventually(() => crowd.every(({ received, socket }) => received() !== '' || socket.closed));
     expect(crowd.map(({ received }) => received())).toContain('-ERR max number of clients reached in the proxy\r\n');
-    expect((await proxy.get('/ready')).text).toMatch(/refuses new connections.*\ntakes at most 10 connections/);
+    expect((await proxy.get('/ready')).text).toMatch(/is rejecting new connections.*\naccepts at most 10 connections/);
     await west.control.client('KILL', 'USER', 'proxy');
     await west.promote(2);
     await first.ends();
@@ -55,7 +55,7 @@ sideBySide({
     await east.checked();
     east.stopListening();
     await proxy.connect().ends();
-    await proxy.says('us-east-1 answers, but new connections to it fail');
+    await proxy.says('us-east-1 is responding, but new connections to it fail');
   },
 
   'a full cache is reported, and its connections do not switch to a replica': async ({ east, west, start }) => {
@@ -72,8 +72,8 @@ sideBySide({
     const proxy = await start();
     await proxy.connectedTo(east);
     for (const _ of [1, 2]) await once(connect(proxy.port, '127.0.0.1'), 'error');
-    await proxy.says('give the application redis://');
-    expect(proxy.log().split('begin with TLS')).toHaveLength(2);
+    await proxy.says('use redis:// in the application');
+    expect(proxy.log().split('start with TLS')).toHaveLength(2);
   },
 
   "the application's password goes only to a server whose own certificate is valid": async ({ east, names, start }) => {
@@ -123,7 +123,7 @@ sideBySide({
     const proxy = await start();
     await proxy.connectedTo(east);
     await announce('4000000000 ap-south-1');
-    await proxy.says('the key names ap-south-1');
+    await proxy.says('the key points to ap-south-1');
     await announce('1 us-east-1');
     await proxy.connectedTo(east);
     await west.promote(2);

@@ -33,7 +33,7 @@ sideBySide({
     await second.stop();
     const other = await start({ env, members: [east, west, third] });
     await other.connectedTo(east);
-    await other.says('holds no epoch of these members');
+    await other.says('does not contain an epoch for these members');
   },
 
   'an epoch in format 1 is dropped only when all members respond and all keys point to the only master': async (
@@ -50,10 +50,10 @@ sideBySide({
     await west.checked();
     await west.demote();
     await west.checked();
-    expect(proxy.log()).not.toContain('drops');
+    expect(proxy.log()).not.toContain('discarding');
     await announce('1 us-east-1');
     await proxy.connectedTo(east);
-    await proxy.says('drops the remembered epoch "900 ap-south-1"');
+    await proxy.says('is discarding the stored epoch "900 ap-south-1"');
     await proxy.says('connections go to');
     expect(proxy.log()).not.toContain('moved');
     expect(readFileSync(file, 'utf8').trim()).toBe(`${head}1 us-east-1`);
@@ -71,7 +71,7 @@ sideBySide({
       await control.acl('SETUSER', 'proxy', 'resetpass', '>rotated');
       await control.client('KILL', 'USER', 'proxy');
     }
-    await proxy.says("us-east-1 refuses the proxy's login: wrong password");
+    await proxy.says("us-east-1 rejects the proxy's credentials: wrong password");
     await proxy.says('the proxy keeps this member, but may miss a failover');
     await connection.works();
     await proxy.connectedTo(east);
@@ -106,7 +106,7 @@ sideBySide({
     names.set(host, east.address);
     const mistakes = {
       'wrong password': { env: { CACHE_PASSWORD: 'wrong' } },
-      'demands a login: set CACHE_PASSWORD': { env: { CACHE_PASSWORD: '' } },
+      'requires authentication: set CACHE_PASSWORD': { env: { CACHE_PASSWORD: '' } },
       'an authority that the proxy does not trust': { ca: undefined },
       [`its certificate is not for ${host}`]: { members: [{ ...east, host }] },
     };
@@ -114,7 +114,7 @@ sideBySide({
       const proxy = await start(mistake);
       proxy.connect();
       await proxy.says(words);
-      await proxy.says('the health check of every member fails');
+      await proxy.says('the health check is failing for every member');
       expect(await proxy.get('/ready')).toEqual({ status: 503, text: expect.stringContaining(words) });
     }
     expect(await east.control.get('connections')).toBeNull();
@@ -125,10 +125,10 @@ sideBySide({
     names.delete(east.host);
     west.setDark(true);
     const proxy = await start();
-    await proxy.says(`us-west-2 gives no answer at 127.0.2.1:${west.port}`);
+    await proxy.says(`us-west-2 is not responding at 127.0.2.1:${west.port}`);
     await proxy.says(`us-east-1 has no address: DNS does not resolve ${east.host}`);
     await eventually(async () => (await proxy.get('/ready')).status === 200);
-    expect((await proxy.get('/ready')).text).toMatch(/^connections wait/);
+    expect((await proxy.get('/ready')).text).toMatch(/^connections are waiting/);
     expect((await proxy.get('/metrics')).text).toContain('haproxy_backend_active_servers{proxy="primary"} 0');
     names.set(east.host, east.address);
     await proxy.connectedTo(east);

@@ -17,7 +17,7 @@ sideBySide({
     await before.ends();
     const reading = await proxy.connectedTo(west);
     const state =
-      /^connections only read, from the replica us-west-2, whose data may be stale: the primary, us-east-1,/;
+      /^connections are read-only, from the replica us-west-2, whose data may be stale: the primary, us-east-1,/;
     expect(await proxy.get('/ready')).toEqual({ status: 200, text: expect.stringMatching(state) });
     expect((await proxy.get('/ready')).text).toContain('Its link to the primary is down');
     const { text } = await proxy.get('/metrics');

@@ -32,7 +32,7 @@ table<Moment>('connections', steer, [
   ['go to a primary that rejects the credentials of the proxy', { east: failing('refused') }, opens(routeTo(east))],
   ['go to a primary that returns an error', { east: failing('failing') }, opens(routeTo(east))],
   ['stay while only the primary is unresponsive', { east: silent(300) }, keeps],
-  ['stay when the primary is back', { east: { since: now, back_at: now } }, opens(routeTo(east))],
+  ['stay when the primary has recovered', { east: { since: now, back_at: now } }, opens(routeTo(east))],
   ['stay on an unresponsive primary without a path to the other Region', { east: silent(300), west: never }, keeps],
   ['stay while a third member responds', { east: silent(7), west: silent(7), third: {} }, keeps],
   ['stay until the second member is lost', { east: silent(7), west: silent(6) }, keeps],
@@ -123,13 +123,13 @@ table<Moment>('the advice to forget an epoch', doubt, [
   [
     'states its condition and the file',
     { west: silent(9), known: remembersWest },
-    expect.stringContaining('Only if gdf status names us-east-1 as the primary, delete the epoch file /epoch'),
+    expect.stringContaining('Only if gdf status reports us-east-1 as the primary, delete the epoch file /epoch'),
   ],
 ]);
 
 const wait = (moment: Moment) => `return sentences.connections(${members(moment)}, ${knownAt(moment)})`;
 const reading = { has_stale_reads: true };
-const unreachable = 'connections wait: the primary, us-east-1, cannot be reached';
+const unreachable = 'connections are waiting: the primary, us-east-1, cannot be reached';
 
 table<Moment>('the line about waiting connections', wait, [
   ['does not mention reads without the setting', { east: silent(9), west: keyless }, unreachable],

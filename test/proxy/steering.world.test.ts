@@ -75,7 +75,7 @@ describe('concurrently', () =>
       const stuck = await proxy.connectedTo(east);
       east.setDark(true);
       stuck.socket.write(Buffer.alloc(30_000_000, '\n'));
-      await proxy.says('us-east-1 gives no answer');
+      await proxy.says('us-east-1 is not responding');
       await west.promote(2);
       await stuck.ends();
     },
@@ -116,7 +116,7 @@ describe('concurrently', () =>
       // HAProxy's own timeout does not always fire.
       const edit = (text: string) => text.replace('settimeout(facts.SILENT_S)', 'settimeout(600)');
       const proxy = await start({ edit, tls: false, members: [await east.trickling(() => pauseMs)] });
-      await proxy.says('us-east-1 gives no answer');
+      await proxy.says('us-east-1 is not responding');
       pauseMs = 2;
       await proxy.connectedTo(east);
     },
@@ -182,7 +182,7 @@ describe('concurrently', () =>
       const connection = await proxy.connectedTo(west);
       await east.control.set(key, '10 eu-west-1');
       await connection.ends();
-      await proxy.says('the key names eu-west-1, which these files lack');
+      await proxy.says('the key points to eu-west-1, which is not in these files');
       const held = proxy.connect();
       await east.promote(999_999_999_999);
       await held.reaches(east);
@@ -207,7 +207,7 @@ describe('concurrently', () =>
       await connection.ends();
       await third.checked();
       await proxy.connectedTo(third);
-      expect(proxy.log()).not.toContain('gives no answer at 127.0.1.2');
+      expect(proxy.log()).not.toContain('is not responding at 127.0.1.2');
     },
 
     'the last command of a client that sends and closes is executed': async ({ east, start }) => {

@@ -53,7 +53,7 @@ for (const client of ['valkey-cli', 'redis6-cli'] as const)
     const said = await shell.pasteWith([client], breakGlass({ announce: 'yes' }));
     expect(said).toMatch(/SECONDARY associated modifying 2\n.*Do not separate\.\nPublished/);
     expect(published(world, west)).toMatchObject({ primaryRegion: west, byHand: true });
-    await expect(shell.pasteWith([client], separate())).rejects.toThrow('sessions-usw2 takes writes');
+    await expect(shell.pasteWith([client], separate())).rejects.toThrow('sessions-usw2 accepts writes');
   });
 
 withTools('without a client, credentials or the right ids, the blocks stop before their first change', async () => {
@@ -132,7 +132,7 @@ withTools('a replaced primary that still accepts writes is not published', async
   await westTakesWrites();
   Object.assign(delays, { resync: hourMs, promotionSettled: hourMs });
   await promote(east, 'sessions-use1');
-  await expect(shell.paste(separate())).rejects.toThrow('sessions-usw2 takes writes');
+  await expect(shell.paste(separate())).rejects.toThrow('sessions-usw2 accepts writes');
   await expectStop(shell.paste(breakGlass()), /InvalidGlobalReplicationGroupState/);
 });
 

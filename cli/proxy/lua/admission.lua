@@ -17,21 +17,21 @@ core.register_task(function()
   local files = core.get_info()['Ulimit-n']
   connection_limit = math.max(0, math.min(MAX_CONNECTIONS, (files - RESERVED_FILES) // 2))
   if connection_limit == MAX_CONNECTIONS then return end
-  local text = 'takes at most %d connections, because it may open only %d files. Raise that limit, for instance to 16384'
+  local text = 'accepts at most %d connections, because its open file limit is %d. Raise that limit, for example to 16384'
   log.state('files', text:format(connection_limit, files))
 end)
 
 -- `sess.rank` is the number of connections at the time this connection arrived.
 core.register_action('refuse_excess', { 'tcp-req' }, function(txn)
   if txn:get_var('sess.rank') <= connection_limit then return act.CONTINUE end
-  log.warning('excess', ('refuses new connections, because it has %d already'):format(connection_limit))
+  log.warning('excess', ('is rejecting new connections, because it already has %d'):format(connection_limit))
   txn.res:send('-ERR max number of clients reached in the proxy\r\n')
   txn:done()
 end)
 
 -- Otherwise, the cache would wait for a line ending while the client waits for a certificate.
 core.register_action('refuse_tls', { 'tcp-req' }, function()
-  log.warning('tls', 'closes connections that begin with TLS: give the application redis://, and no TLS option')
+  log.warning('tls', 'is closing connections that start with TLS: use redis:// in the application, without TLS options')
   return act.DENY
 end)
 

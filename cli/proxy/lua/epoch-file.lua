@@ -22,9 +22,9 @@ function epoch_file.read()
   local format, endpoints, last = text:match('^(.-)\r?\n(.-)\r?\n([^\r\n]*)')
   local found = format == FORMAT and endpoints == members and epoch.parse(last) or nil
   if found then
-    log.event(('remembers the epoch "%s" from %s'):format(found.text, path))
+    log.event(('loaded the epoch "%s" from %s'):format(found.text, path))
   elseif text ~= '' then
-    log.event(('will overwrite %s, which holds no epoch of these members'):format(path))
+    log.event(('will overwrite %s, which does not contain an epoch for these members'):format(path))
   end
   return found
 end
@@ -50,7 +50,7 @@ function epoch_file.keep(highest, now)
     log.state('file', nil)
   else
     retry_at = now + RETRY_S
-    log.state('file', ('cannot write PROXY_EPOCH_FILE (%s): a restart would forget the epoch'):format(why))
+    log.state('file', ('cannot write PROXY_EPOCH_FILE (%s): a restart would lose the epoch'):format(why))
   end
 end
 

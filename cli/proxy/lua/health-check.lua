@@ -12,13 +12,13 @@ local MAX_REPLY_BYTES = 8192
 local MAX_CHECK_S = 4
 -- Longer than any valid epoch.
 local KEY_BYTES = 64
-local FULL = { state = 'failing', detail = 'refuses new connections: max number of clients reached' }
+local FULL = { state = 'failing', detail = 'is rejecting new connections: max number of clients reached' }
 -- With TLS, a server at its connection limit closes the connection before it can send the error.
 local CLOSING = {
   state = 'closing',
-  detail = 'closes new connections without an answer: it may have its max number of clients, or access.tls may be wrong',
+  detail = 'closes new connections without a response: it may have reached its max number of clients, or access.tls may be wrong',
 }
-local UNCHECKED = { state = 'silent', detail = 'cannot be checked, because this process no longer listens' }
+local UNCHECKED = { state = 'silent', detail = 'cannot be checked, because this process has stopped listening' }
 
 local user, password = settings.user, settings.password
 
@@ -67,11 +67,11 @@ end
 
 local function classify_error(code)
   if code == 'NOAUTH' and password then
-    return 'refused', "refuses the proxy's login: wrong password or user. Check CACHE_PASSWORD and CACHE_USER"
+    return 'refused', "rejects the proxy's credentials: wrong password or user. Check CACHE_PASSWORD and CACHE_USER"
   end
-  if code == 'NOAUTH' then return 'refused', 'demands a login: set CACHE_PASSWORD' end
-  if code == 'NOPERM' then return 'refused', "refuses a command: the proxy's user needs ~" .. KEY .. ' +get +info' end
-  return 'failing', 'answers with the error ' .. code
+  if code == 'NOAUTH' then return 'refused', 'requires authentication: set CACHE_PASSWORD' end
+  if code == 'NOPERM' then return 'refused', "rejects a command: the proxy's user needs ~" .. KEY .. ' +get +info' end
+  return 'failing', 'responds with the error ' .. code
 end
 
 -- Reads only part of a long value, so that the server does not copy all of it on every check. GETRANGE is not tried
@@ -87,7 +87,7 @@ local function read_key(member)
 end
 
 local function describe_member(role, found, replication)
-  local key = found and 'its key names ' .. found.region or 'has no valid key ' .. KEY
+  local key = found and 'its key points to ' .. found.region or 'has no valid key ' .. KEY
   local link = replication:find('master_link_status:down', 1, true) and '. Its link to the primary is down' or ''
   return ('is a %s, and %s%s'):format(role, key, link)
 end
@@ -129,7 +129,7 @@ local function failure(member, was_quick)
   if member.failure then return member.failure end
   if not address then return { state = 'silent', detail = 'has no address: DNS does not resolve ' .. member.host } end
   if was_quick and accepts_connections(address) then return CLOSING end
-  return { state = 'silent', detail = 'gives no answer at ' .. address }
+  return { state = 'silent', detail = 'is not responding at ' .. address }
 end
 
 -- Returns the member's `state`, `role` and `epoch`, `took_s`, and a human-readable `detail`. Never raises an error.

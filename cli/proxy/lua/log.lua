@@ -41,7 +41,7 @@ function log.summary()
     if topic ~= 'connections' then lines[#lines + 1] = message .. '\n' end
   end
   table.sort(lines)
-  return (latest.connections or 'connections wait: the proxy is starting') .. '\n' .. table.concat(lines)
+  return (latest.connections or 'connections are waiting: the proxy is starting') .. '\n' .. table.concat(lines)
 end
 
 return log

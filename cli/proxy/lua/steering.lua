@@ -36,7 +36,7 @@ local function follow(now)
   known.highest = epoch.highest(known.epochs)
   known.primary = rules.primary(members, { highest = known.highest, current = old, is_remembered = known.is_remembered })
   if before and epoch.higher(known.highest, before) ~= known.highest then
-    local text = 'drops the remembered epoch "%s", because the keys have gone back to "%s"'
+    local text = 'is discarding the stored epoch "%s", because the keys have gone back to "%s"'
     log.event(text:format(before.text, known.highest.text))
   elseif old and old ~= known.primary then
     log.event(('the primary moved from %s to %s (epoch %d)'):format(old, known.primary, known.highest.counter))
@@ -81,7 +81,7 @@ end
 local function note_connections(member, was_healthy)
   local stats = member.server:get_stats()
   if was_healthy and facts.is_healthy(member) and stats.econ > member.failed_connections then
-    log.warning('failing', member.region .. ' answers, but new connections to it fail: it may have its max number of clients')
+    log.warning('failing', member.region .. ' is responding, but new connections to it fail: it may have reached its max number of clients')
   end
   member.connections, member.failed_connections = stats.scur, stats.econ
 end
