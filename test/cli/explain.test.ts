@@ -98,7 +98,8 @@ test.each([
   ['AccessDeniedException', ['Another error']],
   ['InvalidGlobalReplicationGroupStateFault', ['Another error']],
   ['Lambda.ServiceException', ['Another error']],
-  ['refuge', ['flag, refuge']],
+  ['fence', ['failover, switchover, fence']],
+  ['refuge', ['refuge']],
 ])('gdf explain %s prints %j', (typed, expected) => {
   expect(titles(typed)).toEqual(expected);
 });

@@ -21,7 +21,7 @@ sideBySide({
     const crowd = Array.from({ length: 100 }, () => proxy.connect());
     await eventually(() => crowd.every(({ received, socket }) => received() !== '' || socket.closed));
     expect(crowd.map(({ received }) => received())).toContain('-ERR max number of clients reached in the proxy\r\n');
-    expect((await proxy.get('/ready')).text).toMatch(/is rejecting new connections.*\naccepts at most 10 connections/);
+    expect((await proxy.get('/ready')).text).toMatch(/accepts at most 10 connections.*\nis rejecting new connections/);
     await west.control.client('KILL', 'USER', 'proxy');
     await west.promote(2);
     await first.ends();
