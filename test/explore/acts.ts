@@ -253,5 +253,5 @@ export const takeoverActs: readonly Act[] = [
   fault(2, 'S3 fails', ({ faults }) => faults.add({ service: 's3' }, { kind: '500-before' })),
   fault(2, 'S3 hangs', ({ faults }) => faults.add({ service: 's3' }, { kind: 'timeout-before' })),
   person(4, 'the takeover flag is raised', ({ flag }) => flag.raise()),
-  person(4, 'the flag is deleted', ({ flag }) => flag.remove()),
+  person(4, 'the takeover flag is deleted', ({ flag }) => flag.remove()),
 ];

@@ -102,7 +102,11 @@ test.each<[kind: string, what: string, ...told: Told[]]>([
     'a restore brings back more keys than it said',
     'its bound is too low',
     restoring({ ...whole, ...{ keys: 300 } }),
-    { commands: [ran(20, 'gdf restore', { result: `arn:aws:states:${west}: brings back at most 100 keys` })] },
+    {
+      commands: [
+        ran(20, 'gdf restore', { result: `arn:aws:states:${west}: a restore recovers at most 100 of 300 keys` }),
+      ],
+    },
   ],
   [
     'an empty restore has the old keys',
@@ -205,7 +209,7 @@ test.each<[kind: string, what: string, ...told: Told[]]>([
   ['nothing', 'gdf stops a restore because it sees the data behind a cut link', cutOff, heldByGdf],
   ['"To restore" holds at once', 'that cache is dead', until(30, { isPartitioned: true }), heldByGdf],
   [
-    'a page says "outage of"',
+    'a page says "outage at"',
     'it is about a copy',
     { isCopy: true, pages: [page(9, 'began', { outage: '1970-01-01T00:05:00Z' })] },
   ],

@@ -275,7 +275,7 @@ test.each<[kind: string, what: string, told: Told]>([
   ['advice works: "To move" is refused at once', 'that is true', { tried: [refused(west)] }],
   ['nothing', 'people fail over to another Region meanwhile', acknowledgedBeside(east)],
   ['advice works: "To move" is refused at once', 'only the run of the page is at work', acknowledgedBeside(west)],
-  ['nothing', 'it is for an outage, and there are none', { tried: [forOutage] }],
+  ['nothing', 'it is for an outage, and there is none', { tried: [forOutage] }],
   ['advice works: "To move" holds at once', 'there is one', { ...outage, tried: [forOutage] }],
   ['nothing', 'the page names a condition', { tried: [held({ condition: 'if' })] }],
   [

@@ -259,7 +259,7 @@ const examples: Readonly<Record<string, Example>> = {
     },
     nearMisses: [{ events: [] }, moved({ isPartitioned: false }), { pages: [page(20, 'held')] }],
   },
-  'a Parameter Store gdf cannot reach that': {
+  'a Parameter Store that gdf cannot reach': {
     kind: 'status is true: it exits with 0, and clients of one parameter cannot write',
     told: { ...until(30, { down: [`the parameter in ${west}`] }), ...during('Parameter Store of @ fails', west) },
     nearMisses: [

@@ -80,15 +80,15 @@ const serviceLooks = (
 export const limits: readonly Limit[] = [
   {
     name: 'a restore that only a lost Region knows of',
-    place: 'docs/safety.md#limits',
-    words: 'a Region that has been cut off since before a restore',
+    place: 'docs/safety.md#backups-and-restores',
+    words: 'a Region that has been isolated since before a restore',
     kinds: /^cache, (status is true: it exits with 0|woken: ).* clients of the parameters/,
     applies: isMoveUnknown,
   },
   {
     name: 'the loss of a restored cache behind a partition that is older than the restore',
-    place: 'docs/safety.md#limits',
-    words: "it pages no outage if the restored cluster's Region is then lost",
+    place: 'docs/safety.md#backups-and-restores',
+    words: "does not page an outage if the restored cluster's Region then goes down",
     kinds: /^cache, an incident is open: none opens/,
     applies: (story, at) => {
       const movedAt = story.moves.findLast((move) => move.at < at)?.at ?? at;
@@ -100,7 +100,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'a loss of keys while the cache refuses our login',
     place: 'docs/backups.md#suspect-backups',
-    words: 'A loss that no check sees raises no doubt',
+    words: 'Data loss that the health checks miss does not make a backup suspect',
     kinds: /^cache, data is kept: a restore brings a loss that nobody accepted/,
     applies: (story, at) => {
       const wholeAt = looksIn(story, 0, at).findLast(({ contents }) => contents?.isWhole)?.at ?? 0;
@@ -112,8 +112,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a full cache that refuses our login',
-    place: 'docs/safety.md#limits',
-    words: 'its other outages may go unseen',
+    place: 'docs/safety.md#backups-and-restores',
+    words: 'other failures may go undetected',
     kinds: /^cache, woken: only an older incident/,
     applies: (story, at) => {
       const last = story.pages.findLast((page) => page.at < at && (isOutOfReach(page) || isInReach(page)));
@@ -123,8 +123,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a Region that is lost before it pages its cache',
-    place: 'docs/safety.md#limits',
-    words: 'the other Region waits its own three minutes',
+    place: 'docs/safety.md#backups-and-restores',
+    words: 'the other Region starts its own three-minute wait',
     kinds: /^cache, woken: up to five minutes late/,
     applies: (story, at) => {
       const { at: servedAt = 0, writer } = looksIn(story, 0, at).findLast(({ down }) => down.length === 0) ?? {};
@@ -135,8 +135,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a journal that is lost before the first page',
-    place: 'docs/safety.md#limits',
-    words: 'the three minutes start again',
+    place: 'docs/safety.md#backups-and-restores',
+    words: 'the three-minute wait starts again',
     kinds: /^cache, woken: up to five minutes late/,
     applies: (story, at) => {
       const servedAt = looksIn(story, 0, at).findLast(({ down }) => down.length === 0)?.at ?? 0;
@@ -148,8 +148,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a journal that is restored to an earlier outage',
-    place: 'docs/safety.md#limits',
-    words: 'a present outage counts as paged already',
+    place: 'docs/safety.md#backups-and-restores',
+    words: 'a current outage is treated as already paged',
     kinds: /^cache, (woken: (nobody|resolved too early)|an incident is open)/,
     applies: (story, at) =>
       story.events
@@ -165,8 +165,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a Region that is lost during a restore',
-    place: 'docs/safety.md#limits',
-    words: 'A restore reads the other Region only when it begins.',
+    place: 'docs/safety.md#backups-and-restores',
+    words: 'A restore checks the other Region only when it starts.',
     kinds: /^cache, advice works: "To see what a restore in @ would do instead" calls a lost Region/,
     applies: (story, at) => {
       const lostAt = faultsIn(story, at, at).find((fault) => isA(fault, 'dark'))?.at ?? at;
@@ -178,7 +178,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'a loss of keys while no check runs',
     place: 'docs/backups.md#suspect-backups',
-    words: 'or `WatchCaches` does not run',
+    words: 'or `WatchCaches` is not running',
     kinds: /^cache, data is kept: a restore brings a loss that nobody accepted/,
     applies: (story, at) => {
       const { at: wholeAt = 0, writer } = looksIn(story, 0, at).findLast(({ contents }) => contents?.isWhole) ?? {};
@@ -189,7 +189,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'expiry while INFO is forbidden',
     place: 'docs/backups.md#suspect-backups',
-    words: 'If our user may not run `INFO`',
+    words: "If the functions' user is not allowed to run `INFO`",
     kinds: /^cache, true: a loss or a doubt, and nothing is lost/,
     applies: (story, at) =>
       story.events
@@ -198,29 +198,29 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a serverless cache whose export has unknown files',
-    place: 'docs/safety.md#limits',
-    words: 'If AWS exports it in a way that we do not know, it has no backup',
+    place: 'docs/safety.md#backups-and-restores',
+    words: 'If AWS exports it in an unrecognised layout, it has no backups',
     kinds: /^cache, advice works: ("To restore .*" holds at once|gdf restore does not end the outage)/,
     applies: ({ serverless }) => serverless?.canExport === false,
   },
   {
     name: 'a serverless cache that AWS does not load',
-    place: 'docs/safety.md#limits',
-    words: 'If AWS does not load its backup, a restore fails',
+    place: 'docs/safety.md#backups-and-restores',
+    words: 'If AWS does not load its backup, a restore either fails',
     kinds: /^cache, (advice works: gdf restore does not end the outage|ready means ready: )/,
     applies: (story, at) => story.serverless?.canLoad === false && isUnproven(story, at),
   },
   {
     name: 'keys that AWS does not load, and that may have expired',
-    place: 'docs/safety.md#limits',
-    words: 'or gives clients a cache that lacks keys',
+    place: 'docs/safety.md#backups-and-restores',
+    words: 'or gives clients a cache with missing keys',
     kinds: /^cache, (data is kept: a restore brings a loss|advice works: the backup lacks writes)/,
     applies: ({ serverless }) => serverless?.loadsPart === true,
   },
   {
     name: 'expiry that a serverless cache does not show',
-    place: 'docs/safety.md#limits',
-    words: 'the expiry of most keys puts the next backup in doubt',
+    place: 'docs/safety.md#backups-and-restores',
+    words: 'the expiry of most keys makes the next backup suspect',
     kinds: /^cache, (true: a loss or a doubt, and nothing is lost|left asleep: BACKUP$)/,
     applies: (story, at) =>
       story.serverless !== undefined &&
@@ -229,8 +229,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a restore before the first backup after a move back',
-    place: 'docs/safety.md#limits',
-    words: 'lacks the older writes that the move had brought back',
+    place: 'docs/safety.md#backups-and-restores',
+    words: 'loses the older writes that the move had brought back',
     kinds: /^cache, loss is told: not that of a move/,
     applies: ({ moves, pages, commands }, at) => {
       const [left, back] = moves.filter((move) => move.at < at).slice(-2);
@@ -241,8 +241,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a task that starts during an edit',
-    place: 'docs/safety.md#limits',
-    words: 'A task that starts while a plain parameter is edited keeps the edited value',
+    place: 'docs/safety.md#edited-parameters',
+    words: 'A task that starts while a plain parameter has an edited value keeps that value',
     kinds: /^(cache, )?services follow: ("follow", and|gdf says "follows"|nobody is woken without)/,
     applies: (story, at) =>
       (looksIn(story, 0, at).at(-1)?.services ?? []).some(
@@ -253,8 +253,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: "an edit in another Region's parameter",
-    place: 'docs/safety.md#limits',
-    words: 'A page may not mention that the parameter in another Region is edited.',
+    place: 'docs/safety.md#edited-parameters',
+    words: "A page may not mention that another Region's parameter has been edited.",
     kinds: /^(cache, )?true: "can write", and those of the parameters cannot/,
     applies: (story, at) => {
       const page = story.pages.find((each) => each.at === at);
@@ -266,8 +266,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'an outage while an edit stops the test writes',
-    place: 'docs/safety.md#limits',
-    words: 'A Region makes no test write while its parameter has a false host.',
+    place: 'docs/safety.md#edited-parameters',
+    words: 'A Region does not perform test writes while its parameter has an incorrect host.',
     kinds: /^advice works: (gdf failover does not end the outage|"To fail over to @" holds at once)/,
     applies: ({ commands, tried, pages }, at) => {
       const command = commands.find((each) => each.at === at && each.page) ?? tried.find(({ page }) => page.at === at);
@@ -280,7 +280,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'the last counter in the key',
     place: 'docs/safety.md#epochs',
-    words: 'Clients that saw the counter with another Region may stay there until they restart.',
+    words: 'Clients that saw that counter with another Region may stay there until they restart.',
     kinds: /^status is true: it exits with 0, and clients of the key/,
     applies: (story, at) => {
       const movedAt = story.promotions.findLast(({ until }) => until <= at)?.until ?? at;
@@ -290,8 +290,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'an edit before the API shows a promotion',
-    place: 'docs/safety.md#limits',
-    words: "If the new primary's parameter is edited before ElastiCache shows the new roles",
+    place: 'docs/safety.md#edited-parameters',
+    words: "If the new primary Region's parameter is edited before ElastiCache reports the new roles",
     kinds: /^true: "cannot write", and they can/,
     applies: (story, at) => {
       const { writer } = looksIn(story, 0, at).at(-1) ?? {};
@@ -304,8 +304,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a Region that is lost right after a rollback',
-    place: 'docs/safety.md#limits',
-    words: 'If a Region is down right after a rollback',
+    place: 'docs/safety.md#backups-and-restores',
+    words: 'If a Region goes down right after a rollback',
     kinds: /: a restore brings back (what people rolled back|the keys from before an empty one)/,
     applies: (story, at) => {
       const doneAt = story.tasks.findLast(({ line, until }) => /--backup|--empty/.test(line) && until < at)?.until ?? 0;
@@ -314,8 +314,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a cache that is lost within an hour of its upgrade',
-    place: 'docs/safety.md#limits',
-    words: 'If a cache is deleted, or its Region is down, within an hour of an engine upgrade',
+    place: 'docs/safety.md#backups-and-restores',
+    words: 'If a cache is deleted or its Region goes down within an hour of an engine upgrade',
     kinds: /^cache, the cache comes back: a restore undoes an upgrade of the engine/,
     applies: (story, at) => {
       const { at: upgradedAt = 0, region } =
@@ -335,8 +335,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a task that drains in a service at zero',
-    place: 'docs/safety.md#limits',
-    words: 'A service that was scaled to zero before the change counts as following at once',
+    place: 'docs/safety.md#ecs-restarts',
+    words: 'A service that was scaled to zero before the change is reported as `follows` immediately',
     kinds: /^(cache, )?services follow: ("follow"|gdf says "follows"), and an old task runs/,
     applies: (story, at) =>
       faultsIn(story, at, at).some((fault) => isA(fault, 'scaledToZero') && fault.at > at - 2 * MINUTE_MS),
@@ -344,14 +344,14 @@ export const limits: readonly Limit[] = [
   {
     name: 'a failover that only a lost Region knows of',
     place: 'docs/safety.md#a-replaced-primary',
-    words: 'If the successor is down before any other Region has read of it',
+    words: 'If the successor goes down before any other Region has detected it',
     kinds: /^(status is true: it exits with 0|woken: ).* clients of the (parameters|key)/,
     applies: isMoveUnknown,
   },
   {
     name: 'the time that a parameter gets to follow',
-    place: 'docs/safety.md#limits',
-    words: 'A parameter that does not follow a failover is paged only some minutes later',
+    place: 'docs/safety.md#failovers',
+    words: 'A parameter that is not updated after a failover is paged only after a few minutes',
     kinds: /^woken: resolved too early, for clients of one parameter/,
     applies: ({ pages }, at) => {
       const movedAt = pages.findLast((page) => page.at <= at && isPlainFailover(page))?.at ?? -Infinity;
@@ -362,8 +362,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a primary that returns just before a decline',
-    place: 'docs/safety.md#limits',
-    words: 'The answer to a declined request may miss a primary that has just returned.',
+    place: 'docs/safety.md#failovers',
+    words: 'The page that follows a declined request may not reflect a primary that has just recovered.',
     kinds: /^true: "cannot write", and they can/,
     applies: (story, at) =>
       story.pages.some((page) => page.at === at && topicOf(page) === 'ApprovalDeclined') &&
@@ -371,8 +371,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a promotion of an old primary that was never demoted',
-    place: 'docs/safety.md#limits',
-    words: 'An old primary that you promote again before it was demoted is published at once',
+    place: 'docs/safety.md#failovers',
+    words: 'If you promote an old primary again before it has been demoted, it is published immediately',
     kinds: /^true: "can write", to a replaced primary/,
     applies: (story, at) => {
       const { region } = story.pages.find((page) => page.at === at) ?? {};
@@ -382,7 +382,7 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a publication that the switch forbids',
-    place: 'docs/safety.md#limits',
+    place: 'docs/safety.md#failovers',
     words: 'While automation is paused, only you can publish a new primary',
     kinds: /^clients follow: not those of the (key|parameter)$/,
     applies: (story, at) => {
@@ -395,7 +395,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'a replaced primary that cannot know',
     place: 'docs/safety.md#a-replaced-primary',
-    words: 'It does not learn of the failover, so its clients go on writing.',
+    words: 'It does not detect the failover, so its clients keep writing.',
     kinds: /^true: "served", and those of DNS are not/,
     applies: (story, at) => {
       const { region = '' } = story.pages.find((page) => page.at === at) ?? {};
@@ -405,8 +405,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'an acknowledgement that a Region cannot confirm',
-    place: 'docs/safety.md#limits',
-    words: 'A Region that cannot read the newest parameter may keep its cooldown',
+    place: 'docs/safety.md#failovers',
+    words: 'A Region that cannot read the latest parameter may stay in its cooldown',
     kinds: /^advice works: an acknowledged cooldown holds a run/,
     applies: (story, at) => {
       const held = story.pages.find((page) => page.at > at + MINUTE_MS && namesCooldown(page));
@@ -418,7 +418,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'a promotion that is taken back during a change',
     place: 'docs/safety.md#epochs',
-    words: 'ElastiCache takes a promotion back, and the Global Datastore stays `modifying`',
+    words: 'ElastiCache reverts a promotion, and the Global Datastore stays `modifying`',
     kinds: /^clients follow: not those of the (key|parameter)$/,
     applies: (story, at) => {
       const promoted = story.promotions.findLast(({ until }) => until <= at)?.to;
@@ -431,7 +431,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'an edited key that names a silent Region',
     place: 'docs/safety.md#a-replaced-primary',
-    words: 'It pages, and leaves the key alone.',
+    words: 'It pages you and leaves the key unchanged',
     kinds: /^clients follow: not those of the key/,
     applies: (story, at) => {
       const edit = story.events.findLast((each) => each.at < at && isA(each, 'keyRaised'));
@@ -446,7 +446,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'a false epoch that is gone before a move',
     place: 'docs/safety.md#epochs',
-    words: 'Somebody writes an epoch that is ahead of the clock, and that value is deleted later.',
+    words: 'Someone writes an epoch that is ahead of the clock, and that value is later deleted.',
     kinds: /^(clients follow: not those|(woken|status is true): .* clients) of the key/,
     applies: (story, at) => {
       const { astray = [] } = looksIn(story, 0, at).at(-1) ?? {};
@@ -457,8 +457,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'an edited parameter that names a silent Region',
-    place: 'docs/safety.md#limits',
-    words: 'An edited parameter may stay if it names a silent Region',
+    place: 'docs/safety.md#failovers',
+    words: 'An edited parameter may not be repaired if it points to an unreachable Region',
     kinds: /^true: HELD after FAILED OVER$/,
     applies: (story, at) => {
       const { region, truth } = story.pages.find((page) => page.at === at) ?? {};
@@ -470,9 +470,9 @@ export const limits: readonly Limit[] = [
     },
   },
   {
-    name: 'a Parameter Store gdf cannot reach that',
-    place: 'docs/safety.md#limits',
-    words: 'does not count the clients of a Parameter Store that is not responding',
+    name: 'a Parameter Store that gdf cannot reach',
+    place: 'docs/safety.md#failovers',
+    words: 'ignores the clients of an unreachable Parameter Store',
     kinds: /^(cache, )?status is true: it exits with 0, and clients of one parameter/,
     applies: (story, at) => {
       const unread = story.regions
@@ -484,8 +484,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a restart whose note is lost',
-    place: 'docs/safety.md#limits',
-    words: 'knows a change of host only by its note in the journal',
+    place: 'docs/safety.md#ecs-restarts',
+    words: 'detects a change of host only by comparing it with its journal record',
     kinds: /^(cache, )?services follow: (gdf says "follows"|nobody is woken)|^promise N32 /,
     applies: (story, at) =>
       story.events.some((event) => {
@@ -505,8 +505,9 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a revert after the note of the move was lost',
-    place: 'docs/safety.md#limits',
-    words: 'Until the next move, a task definition that loses the host is then only `RestartWouldFail`',
+    place: 'docs/safety.md#ecs-restarts',
+    words:
+      'Until the next cutover, a task definition that stops reading the host is then reported only as `RestartWouldFail`',
     kinds: /^(cache, )?services follow: (gdf says "follows"|nobody is woken)/,
     applies: (story, at) =>
       story.events
@@ -520,8 +521,9 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a revert that no pass has seen',
-    place: 'docs/safety.md#limits',
-    words: 'It misses one with an old host while ECS cannot be read, or if that is replaced before the next check',
+    place: 'docs/safety.md#ecs-restarts',
+    words:
+      'It misses a task definition with an old host while ECS is unreadable, or if that definition is replaced before the next check',
     kinds: /^(cache, )?services follow: (gdf says "follows"|nobody is woken (?!after a revert))/,
     applies: (story, at) =>
       story.events
@@ -537,7 +539,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'a promotion that ElastiCache does not finish',
     place: 'docs/never-run.md#what-only-a-real-outage-can-show',
-    words: 'whether a promotion works while the primary Region is lost',
+    words: 'whether a promotion works while the primary Region is down',
     kinds: /^advice works: gdf (approve|failover) does not end the outage/,
     applies: (story, at) =>
       story.promotions

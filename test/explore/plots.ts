@@ -165,7 +165,7 @@ export const cacheActs: readonly Act[] = [
     return people.putParameter(region, names.endpointParameter(datastore), value);
   }),
   ...endpointActs,
-  ...acts.filter(({ name }) => /parameter of @ is deleted|^the DNS record is deleted|newest run of @/.test(name)),
+  ...acts.filter(({ name }) => /parameter in @ is deleted|^the DNS record is deleted|newest run of @/.test(name)),
 ];
 
 /** Throws a RangeError for an unknown name, such as a name in a sequence of another version. */

@@ -16,6 +16,10 @@ test('a broken promise is a finding of the search, with its number and its time'
   const call = runRecord.entries.find(({ name }) => name === 'elasticache:FailoverGlobalReplicationGroup');
   const calledTwice = runRecord.entries.flatMap((entry) => (entry === call ? [entry, entry] : entry));
   expect(judge({ stories, runRecord: { ...runRecord, entries: calledTwice } }).findings).toEqual([
-    { kind: 'promise N12 is broken', at: call?.detail?.sentAt, text: expect.stringContaining('called before') },
+    {
+      kind: 'promise N12 is broken',
+      at: call?.detail?.sentAt,
+      text: expect.stringContaining('had already been called'),
+    },
   ]);
 });

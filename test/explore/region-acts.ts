@@ -53,7 +53,7 @@ export const pagingFaults: readonly Act[] = [
       ),
     ),
   ),
-  ...acts.filter(({ name }) => /^(DynamoDB of|the item incident of|the journal of) /.test(name)),
+  ...acts.filter(({ name }) => /^(DynamoDB of|the item incident of|the journal in) /.test(name)),
 ];
 
 export const regionActs: readonly Act[] = [...ctrlCActs, restoreAll, restoreByName, emptyAll, goHome, ...pagingFaults];

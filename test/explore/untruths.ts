@@ -352,7 +352,7 @@ const askedAgain: Claim = (story, { at, region, ...page }) =>
 /** The page blames the login, and no password has changed. */
 const blamesLogin: Claim = ({ events }, page) =>
   blamesTheLogin(page) && !events.some((event) => isA(event, 'rotation'))
-    ? { kind: '"rejects the credentials", and the login is right', text: 'a command is forbidden' }
+    ? { kind: '"rejects the credentials", and they are correct', text: 'a command is forbidden' }
     : undefined;
 
 const firstLineOf = ({ message }: SeenPage): string => String(message).split('\n', 1).join();

@@ -38,7 +38,7 @@ export const deletionsIn = reading('a command that deletes a cluster', ({ text, 
 );
 
 export const boundsIn = reading('the most keys that a restore brings back', ({ text, result = text }) =>
-  [...result.matchAll(/brings back at most (\d+) key/g)].map(([, keys]) => Number(keys)),
+  [...result.matchAll(/restore recovers at most (\d+) (?:of \d+ )?key/g)].map(([, keys]) => Number(keys)),
 );
 
 export const asksForAccept = reading('gdf asks for --accept', ({ result }) => result?.includes('--accept'));

@@ -5,7 +5,7 @@ import { clockOf, type Finding, type Story } from '../story.ts';
 export const copyHasNoClients = (story: Story): readonly Finding[] =>
   story.pages.flatMap((page) => {
     const { at, subject } = page;
-    const words = isOfOutage(page) ? 'outage of' : isMoveOfClients(page) && 'CLIENTS MOVED';
+    const words = isOfOutage(page) ? 'outage at' : isMoveOfClients(page) && 'CLIENTS MOVED';
     return story.isCopy && words
       ? { kind: `a page says "${words}"`, text: `"${subject}" at ${clockOf(story, at)}` }
       : [];

@@ -58,7 +58,7 @@ const unwoken = (story: Story): readonly Finding[] => {
       const own = incidents.filter(
         ({ at, key, region }) =>
           at >= Math.min(cutAt, from - SAME_OUTAGE_MS) ||
-          (group.startsWith('the parameter of') && key.endsWith('NotFollowing') && at >= promotedAt) ||
+          (group.startsWith('the parameter in') && key.endsWith('NotFollowing') && at >= promotedAt) ||
           (group === `the parameter in ${region}` && key.endsWith('Unconfirmed') && at >= promotedAt) ||
           (group === 'DNS' && key.endsWith('AutomationOff') && at >= promotedAt) ||
           // The same holds for a DNS record that still leads to the old cluster of a cache.
@@ -80,7 +80,7 @@ const unwoken = (story: Story): readonly Finding[] => {
         if (isNew || isRelapse || isExcused(story, look)) dueAt = look.at + withinMs;
         // After a move, a cache is watched anew. The parameter of another Region follows once the API shows the roles.
         const movedAt = moves.findLast(({ at }) => at <= look.at)?.at ?? 0;
-        const graceMs = story.isCache ? withinMs : group.startsWith('the parameter of') ? SAME_OUTAGE_MS : 0;
+        const graceMs = story.isCache ? withinMs : group.startsWith('the parameter in') ? SAME_OUTAGE_MS : 0;
         return (
           look.at > Math.max(dueAt, movedAt + graceMs) &&
           !own.some(({ at, resolvedAt }) => at <= look.at && resolvedAt > look.at - MINUTE_MS)
