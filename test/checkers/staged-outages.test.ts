@@ -22,10 +22,10 @@ const noLimit = { gameDays: { home: east, soak: 0, criteria: { outage: 180 } } }
 refuses([
   ['N30', 'the configuration allows no outage', inOrder, 'it does not allow a staged outage', noLimit],
   ['N30', 'the secondary is paused first', [...primary, paused(west, [9, 20])], 'its primary was not paused'],
-  ['N30', 'a write is still on its way', [...primary, paused(west, [11, 20], { isBehind: true })], 'it lacked'],
-  ['N30', 'the secondary is released last', [...primary, paused(west, [11, 36])], 'before its own'],
+  ['N30', 'a write is still on its way', [...primary, paused(west, [11, 20], { isBehind: true })], 'it was missing'],
+  ['N30', 'the secondary is released last', [...primary, paused(west, [11, 36])], "the primary's pause ended first"],
   ['N30', 'a write overtakes the plug', inOrder, 'its primary acknowledged a write', wrote(12)],
-  ['N30', 'the verdict denies a loss', judged(true), 'said that no write was lost', wrote(9, false)],
+  ['N30', 'the verdict denies a loss', judged(true), 'reported no lost writes', wrote(9, false)],
 ]);
 
 accepts([
