@@ -63,7 +63,7 @@ const manual: Flow = {
     if (offered === undefined) return;
     await advance(30_000);
     const since = see.pages(preferred).slice(before);
-    if (since.some(({ detail }) => String(detail?.message).includes('Somebody else must approve it')))
+    if (since.some(({ detail }) => String(detail?.message).includes('a different person must approve it')))
       await people.approve(preferred, 'grace');
   },
 };

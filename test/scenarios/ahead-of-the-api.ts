@@ -35,7 +35,7 @@ export const aheadOfTheApi: readonly Scenario[] = [
     expect: {
       promotions: 1,
       primary: 'us-west-2',
-      pages: ['does not show the new roles yet', 'does not confirm it yet'],
+      pages: ['does not report the new roles yet', 'does not confirm it yet'],
     },
   },
   {
@@ -48,7 +48,7 @@ export const aheadOfTheApi: readonly Scenario[] = [
       await untilEffect(stage, 'promotion-accepted');
       await stage.people.stop(runningIn(stage));
       await untilPublished(stage, stage.preferred, 3 * minute);
-      await untilPaged(stage, 'Reconcile did the rest', 3 * minute);
+      await untilPaged(stage, 'Reconcile completed the remaining steps', 3 * minute);
     },
     expect: { promotions: 1, primary: 'us-west-2' },
   },

@@ -59,11 +59,11 @@ export const announcements: readonly Scenario[] = [
       losePrimary(stage);
       await untilPublished(stage);
       await untilKey(stage, { region, value: '999999999999 us-west-2', within: 2 * second });
-      await untilPaged(stage, 'holds "999999999999 us-west-2" instead of', 15 * minute);
+      await untilPaged(stage, 'contains "999999999999 us-west-2" instead of', 15 * minute);
       caches.overwriteKey(region, `${Math.floor((stage.now() - Date.parse('2026-01-01')) / second)} ${region}`);
-      await untilPaged(stage, 'PrimaryNotAnnounced (false epoch) is over', 15 * minute);
+      await untilPaged(stage, 'PrimaryNotAnnounced (false epoch) resolved', 15 * minute);
     },
-    expect: { promotions: 1, primary: 'us-west-2', pages: ['If you have not done so, restart the clients'] },
+    expect: { promotions: 1, primary: 'us-west-2', pages: ['If you have not already done so, restart the clients'] },
   },
   {
     name: 'key-set-by-hand-on-an-isolated-primary',

@@ -58,7 +58,7 @@ export const backups: readonly Scenario[] = [
     play: async (stage) => {
       await backUp(stage);
       stage.network.blackout(home);
-      await untilPaged(stage, 'Nothing restores it by itself');
+      await untilPaged(stage, 'The cache is not restored automatically');
       await start(stage, away, 'restore');
       await untilPaged(stage, 'RESTORED');
       await stage.advance(5 * minute);
@@ -142,7 +142,7 @@ export const backups: readonly Scenario[] = [
       await stage.advance(2 * minute);
       const untrue = stage.see
         .pages(away)
-        .find(({ detail }) => /^(ALARM|OK): catalog.* outage of/.test(String(detail?.subject)));
+        .find(({ detail }) => /^(ALARM|OK): catalog.* outage at/.test(String(detail?.subject)));
       if (untrue) throw new Error(`a cluster that never existed was paged: ${untrue.detail?.subject}`);
     },
     expect: { promotions: 0, pages: ['To move all clients to catalog-use1'] },
@@ -175,13 +175,13 @@ export const backups: readonly Scenario[] = [
       stage.caches.nemesis.restart(cluster);
       await stage.advance(2 * minute);
       await start(stage, home, 'backup');
-      await untilPaged(stage, 'BACKUP: catalog in us-east-1: doubtful');
+      await untilPaged(stage, 'BACKUP: catalog in us-east-1: suspect');
       stage.elasticache.behaviour.soldOut = ['cache.r7g.large'];
       await start(stage, away, 'restore');
       await untilPaged(stage, 'HELP: catalog in us-west-2');
       await start(stage, away, 'restore', { nodeType: 'cache.r7g.xlarge', existing: undefined });
       await untilPaged(stage, 'RESTORE: catalog in us-west-2');
     },
-    expect: { promotions: 0, pages: ['start again with another "nodeType"', 'holds 20 keys'] },
+    expect: { promotions: 0, pages: ['start again with a different "nodeType"', 'holds 20 keys'] },
   },
 ];

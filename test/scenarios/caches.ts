@@ -33,7 +33,7 @@ export const caches: readonly Scenario[] = [
       await untilPaged(stage, 'StandbyDown: the cache in us-west-2 is not responding', 6 * minute);
       await staysFor(stage, 5 * minute);
       stage.caches.restart(stage.preferred);
-      await untilPaged(stage, 'StandbyDown is over', 6 * minute);
+      await untilPaged(stage, 'StandbyDown resolved', 6 * minute);
       const subjects = stage.see
         .pages()
         .slice(before)

@@ -50,7 +50,7 @@ export const channels: readonly Scenario[] = [
       await untilPublished(stage);
       stage.network.heal(primary);
       // This page resolves no incident, and may come after the last one that does.
-      await untilPaged(stage, `${primary} follows`, 10 * minute);
+      await untilPaged(stage, `${primary} rejoined`, 10 * minute);
       await stage.until('no open incident', () => open(stage).length === 0, { within: 30 * minute, every: minute });
       const threads = sentTo(stage, namesIn(stage.config).chatTopic).map(({ detail }) =>
         JSON.parse(String(detail?.message)),

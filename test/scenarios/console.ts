@@ -44,12 +44,12 @@ export const inTheConsole: readonly Scenario[] = [
       await answer({ ...old, by: 'ann' }, /^FAILED This is not the id of the open request\. .* UTC\.$/);
       await answer({ ...line }, /^FAILED Enter your own name in "by"/);
       await answer({ ...line, by: 'ann', declined: true }, /^FAILED the input: Unrecognized key: "declined"/);
-      await answer({ ...line, by: 'ann', datastore: 'session' }, /^FAILED no datastore is called "session"/);
+      await answer({ ...line, by: 'ann', datastore: 'session' }, /^FAILED there is no datastore named "session"/);
       await answer({ ...line, by: 'ann', dryRun: true }, /^SUCCEEDED \{"summary":"Dry run: ann would approve/);
       await answer({ ...line, by: 'ann', decline: true, dryRun: true }, /^SUCCEEDED .*Dry run: ann would decline/);
       await answer({ ...line, by: 'Ann ' }, /^SUCCEEDED \{"summary":"Ann approved the failover of sessions to us-w/);
       await untilPublished(stage);
-      await answer({ ...line, by: 'bob', decline: true }, /^FAILED The request was approved already/);
+      await answer({ ...line, by: 'bob', decline: true }, /^FAILED The request has already been approved/);
       await stage.advance(3 * minute);
       if (stage.see.pages().some(({ detail }) => /executions-failed|HELP/.test(String(detail?.subject))))
         throw new Error('a wrong answer paged');
@@ -68,7 +68,7 @@ export const inTheConsole: readonly Scenario[] = [
       await answer({ ...first, by: 'Ada' }, /^FAILED Ada started this run, so a different person must approve it\.$/);
       await answer({ ...decline, by: 'ada' }, /^SUCCEEDED \{"summary":"ada declined the failover/);
       await stage.advance(minute);
-      await answer({ ...first, by: 'bob' }, /^FAILED The request was declined already/);
+      await answer({ ...first, by: 'bob' }, /^FAILED The request was already declined/);
 
       const stopped = await stage.people.start(stage.preferred, request);
       const [second] = await nextInputs(stage);
@@ -144,7 +144,7 @@ export const failbackWaits: Scenario = {
     await mustSay(stage, 'gdf switchover', { status: 0, words: /us-west-2 is the primary/ });
     await mustSay(stage, 'gdf switchover --region us-east-1', { status: 1, words: /add --wait/ });
     // People confirm a dry run from after the wait, not the one that the change held.
-    const words = /Waiting for the change(?!.*ChangeInProgress)/s;
+    const words = /Waiting up to .* for the change to finish(?!.*ChangeInProgress)/s;
     await mustSay(stage, 'gdf switchover --region us-east-1 --wait', { status: 0, words });
   },
   expect: { promotions: 2, primary: 'us-east-1' },

@@ -34,7 +34,7 @@ export const defaultConfiguration: readonly Scenario[] = [
       await askedAndApproved(stage);
       stage.caches.restart(stage.primary);
     },
-    expect: { promotions: 1, primary: 'us-west-2', pages: ['a test write in us-east-1 itself fails'] },
+    expect: { promotions: 1, primary: 'us-west-2', pages: ['test writes from within us-east-1 are failing'] },
   }),
   byDefault({
     name: 'standby-lost',
@@ -56,6 +56,6 @@ export const defaultConfiguration: readonly Scenario[] = [
       await stage.people.decline(stage.preferred, 'ann');
       await staysFor(stage, minute);
     },
-    expect: { promotions: 0, pages: ['Unknown whether clients can write', 'Risk of a failover'] },
+    expect: { promotions: 0, pages: ['Unknown whether clients can write', 'Risk of failing over'] },
   }),
 ];

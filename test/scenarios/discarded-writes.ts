@@ -23,12 +23,12 @@ export const discardedWrites: readonly Scenario[] = [
       await stage.advance(2 * minute);
       stage.elasticache.delays.resync = 6 * minute;
       stage.network.heal(home);
-      await untilPaged(stage, 'NotDemoted: the cache in us-east-1 took a test write', 6 * minute);
-      if (stage.see.pages().some(({ detail }) => String(detail?.subject).endsWith(`${home} follows`)))
+      await untilPaged(stage, 'NotDemoted: the cache in us-east-1 accepted a test write', 6 * minute);
+      if (stage.see.pages().some(({ detail }) => String(detail?.subject).endsWith(`${home} rejoined`)))
         throw new Error('the all-clear came before the demotion');
       await mustSay(stage, 'gdf status sessions', { status: 1, words: /NotDemoted/ });
-      await untilPaged(stage, `${home} follows`, 10 * minute);
-      await untilPaged(stage, 'NotDemoted is over', 10 * minute);
+      await untilPaged(stage, `${home} rejoined`, 10 * minute);
+      await untilPaged(stage, 'NotDemoted resolved', 10 * minute);
     },
     expect: { promotions: 1, primary: standby },
   },
@@ -40,9 +40,9 @@ export const discardedWrites: readonly Scenario[] = [
       await untilCalled(stage);
       await stage.advance(15_000);
       stage.network.blackout(standby);
-      await untilPaged(stage, `cannot ask ${standby} whether it is being promoted`, 5 * minute);
+      await untilPaged(stage, `cannot reach ${standby} to check whether it is being promoted`, 5 * minute);
       stage.network.heal(standby);
-      await untilPaged(stage, 'took since', 10 * minute);
+      await untilPaged(stage, 'the old primary accepted after', 10 * minute);
     },
     expect: { promotions: 1, primary: standby },
   },
@@ -58,9 +58,9 @@ export const discardedWrites: readonly Scenario[] = [
           status: 0,
           words: /Writes to the old primary since \S+ UTC may be lost/,
         }),
-        untilPaged(stage, `is not done, but ${home} takes writes again`, 270_000),
+        untilPaged(stage, `has not finished, but ${home} is accepting writes again`, 270_000),
       ]);
-      await untilPaged(stage, 'took since', 10 * minute);
+      await untilPaged(stage, 'the old primary accepted after', 10 * minute);
     },
     expect: { promotions: 1, primary: standby },
   },

@@ -80,7 +80,7 @@ export const gameDays: readonly Scenario[] = [
     expect: {
       promotions: 1,
       primary: away,
-      pages: ['us-west-2 is the primary and accepted the last test write', 'To fail back to the home Region'],
+      pages: ['us-west-2 is the primary and accepted the last test write', 'To fail back, once'],
     },
   },
   {
@@ -97,11 +97,11 @@ export const gameDays: readonly Scenario[] = [
     },
     expect: { promotions: 2, primary: home },
   },
-  held('by-an-outage', 'during an outage', losePrimary, 'does not answer'),
+  held('by-an-outage', 'during an outage', losePrimary, 'is not responding'),
   held(
     'by-the-switch',
     'while the switch at home is off',
     ({ people }) => people.turnSwitch(home, 'off'),
-    `In ${home} the switch is`,
+    `The automation switch in ${home} is`,
   ),
 ];

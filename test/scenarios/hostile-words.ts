@@ -68,7 +68,7 @@ export const hostileWords: readonly Scenario[] = [
       losePrimary(stage);
       await untilPaged(stage, 'APPROVE?');
       await stage.people.approve(stage.preferred, JSON.stringify(terminal).slice(1, -1));
-      await untilPaged(stage, 'characters that cannot be seen');
+      await untilPaged(stage, 'contains invisible characters');
       await untilAsked(stage);
       await stage.people.approve(stage.preferred, 'ann');
       await untilPublished(stage);

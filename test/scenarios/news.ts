@@ -34,7 +34,7 @@ export const news: readonly Scenario[] = [
       stage.network.blackout(stage.preferred);
       await pagedOnce(stage, 'StandbyAway', 15 * minute);
       stage.network.heal(stage.preferred);
-      await untilPaged(stage, `StandbyAway (${stage.preferred}) is over`, 6 * minute);
+      await untilPaged(stage, `StandbyAway (${stage.preferred}) resolved`, 6 * minute);
     },
     expect: { promotions: 0 },
   },
@@ -51,7 +51,7 @@ export const news: readonly Scenario[] = [
       await pagedOnce(stage, 'the cache came back empty', 3 * minute);
       await untilPaged(stage, 'catalog in us-east-1: StandbyAway', 12 * minute);
       stage.network.heal(stage.preferred);
-      await untilPaged(stage, 'catalog in us-east-1: StandbyAway (us-west-2) is over', 5 * minute);
+      await untilPaged(stage, 'catalog in us-east-1: StandbyAway (us-west-2) resolved', 5 * minute);
     },
     expect: { promotions: 0 },
   },

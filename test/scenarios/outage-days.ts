@@ -15,7 +15,7 @@ const untilEnded = ({ until, see }: Stage, arn: string): Promise<void> =>
     every: second,
   });
 
-/** An outage needs a plain game day that has passed. */
+/** An outage requires a regular game day that has passed. */
 export const passPlainGameDay = async (stage: Stage): Promise<void> => {
   // The first pass of `Reconcile` may find no parameter yet. The outage that it notes holds a game day until its next pass.
   const isServed = () => stage.see.incident(away).outage?.downSince === undefined;
@@ -94,7 +94,7 @@ export const outageDays: readonly Scenario[] = [
     ...defaults,
     during: approveAfter(6 * second),
     ends: [2, home],
-    pages: [...passed.pages, 'an outage begins', 'causes this outage'],
+    pages: [...passed.pages, 'an outage begins', 'This outage is caused by game day'],
   }),
   day('-automatic', 'The test write and a client alarm confirm the outage, and nobody is asked.', {
     policy: { automation: 'auto' },
@@ -121,7 +121,7 @@ export const outageDays: readonly Scenario[] = [
       await untilPaused(stage);
       const gdf = openGdf(stage);
       const { result } = await gdf.run('gdf status sessions').finally(gdf.close);
-      if (!/cannot write: a game day has paused.*A game day is in progress.*gives up at/s.test(result))
+      if (!/cannot write: a game day has paused.*A game day is in progress.*will time out at/s.test(result))
         throw new Error(result);
       await untilAsked(stage);
       await stage.people.decline(away, 'bob');
@@ -130,7 +130,7 @@ export const outageDays: readonly Scenario[] = [
     pages: [
       'The failover was declined.',
       'No acknowledged writes were lost.',
-      'The cache accepts writes: a test write passed at the end',
+      'The cache accepts writes: a test write succeeded at the end',
     ],
   }),
   day('-paused', 'People give up with gdf pause.', {
@@ -139,7 +139,7 @@ export const outageDays: readonly Scenario[] = [
       await stage.people.turnSwitch(away, 'off');
     },
     ends: unmoved,
-    pages: ['Somebody set the switch to off.'],
+    pages: ['Someone set the automation switch to off.'],
   }),
   day('-answered-after-the-limit', 'The approval comes when writes flow again: it holds.', {
     during: async (stage, { arn }) => {
@@ -191,7 +191,7 @@ export const outageDays: readonly Scenario[] = [
       mend();
     },
     ends: unmoved,
-    pages: ['did not renew the pause of writes', 'DataStillArriving'],
+    pages: ['did not renew the write pause', 'DataStillArriving'],
   }),
   day(
     '-stopped-while-asking',
@@ -278,7 +278,7 @@ export const outageDays: readonly Scenario[] = [
       arrange: ({ elasticache }) => Object.assign(elasticache.behaviour, { healthChecks: 'write' }),
       during: approveAfter(0),
       ends: [1, away],
-      pages: ['Acknowledged writes may be lost.', 'To fail back to the home Region'],
+      pages: ['Acknowledged writes may be lost.', 'To fail back, once'],
     },
   ),
   day('-then-home-is-lost', 'Home is really lost while people are asked: a failover follows, and nothing moves home.', {
@@ -291,7 +291,7 @@ export const outageDays: readonly Scenario[] = [
       await untilPublished(stage, away);
     },
     ends: [1, away],
-    pages: ['it may be real. The game day moves nothing home', 'Any later outage is real'],
+    pages: ['the outage may be real. The game day will not fail back', 'Any later outage is real'],
   }),
   day('-promoted-in-the-console', 'Somebody promotes the secondary: it takes writes, and nothing moves home.', {
     during: async (stage) => {
@@ -300,7 +300,7 @@ export const outageDays: readonly Scenario[] = [
       await untilPublished(stage, away);
     },
     ends: [0, away],
-    pages: ['no call of a run is known'],
+    pages: ['but not by any known run'],
   }),
   day('-promotion-refused', 'ElastiCache refuses the promotion: writes go on at home.', {
     arrange: ({ withdraw }) =>
@@ -320,7 +320,7 @@ export const outageDays: readonly Scenario[] = [
     arrange: ({ withdraw }) =>
       withdraw({ region: away, function: 'OpenGameDay' }, (each) => /NudgeHere/.test(JSON.stringify(each))),
     ends: unmoved,
-    pages: ['is not known to run the same version'],
+    pages: [`could not confirm that ${home} runs the same version`],
   }),
   {
     name: 'outage-day-before-a-plain-one',
@@ -328,7 +328,7 @@ export const outageDays: readonly Scenario[] = [
     shape: 'game-days',
     play: async (stage) => {
       await start(stage, { outage: true });
-      await untilPaged(stage, 'needs a plain game day');
+      await untilPaged(stage, 'requires a regular game day');
     },
     expect: { promotions: 0 },
   },

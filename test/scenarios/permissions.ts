@@ -46,7 +46,7 @@ export const permissions: readonly Scenario[] = [
     play: async (stage) => {
       withdraw(stage, 'PromoteRegion', 'PromoteThisRegion');
       losePrimary(stage);
-      await untilPaged(stage, 'Promote us-west-2 by hand');
+      await untilPaged(stage, 'Promote us-west-2 manually');
       if (stage.see.pages().some(({ detail }) => String(detail?.message).includes('disassociate')))
         throw new Error('a page names the separation');
       await stage.people.promote(standby);

@@ -9,7 +9,7 @@ const calm = {
 
 /** Waits for the end of the problem, and throws unless it had one page before. */
 const untilOver = async (stage: Stage, problem: string): Promise<void> => {
-  await untilPaged(stage, `${problem} is over`, 20 * minute);
+  await untilPaged(stage, `${problem} resolved`, 20 * minute);
   const { length } = stage.see.pages().filter(({ detail }) => String(detail?.subject).endsWith(problem));
   if (length !== 1) throw new Error(`${problem} was paged ${length} times`);
 };
@@ -41,7 +41,7 @@ export const readiness: readonly Scenario[] = [
       for (const region of regions) functions.setSchedule(region, 'Reconcile', false);
       for (const region of regions) await untilPaged(stage, `${region}: ReconcileStopped`, 15 * minute);
       for (const region of regions) functions.setSchedule(region, 'Reconcile', true);
-      for (const region of regions) await untilPaged(stage, `${region}: ReconcileStopped is over`, 10 * minute);
+      for (const region of regions) await untilPaged(stage, `${region}: ReconcileStopped resolved`, 10 * minute);
     },
   },
 ];

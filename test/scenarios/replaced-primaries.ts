@@ -44,7 +44,7 @@ export const replacedPrimaries: readonly Scenario[] = [
       await untilKey(stage, { value: '4000000001 us-west-2', within: 70 * second });
       if (!stage.see.takesWrites(stage.primary)) throw new Error('the key came by replication');
     },
-    expect: { promotions: 1, pages: ['somebody wrote a false epoch'] },
+    expect: { promotions: 1, pages: ['someone wrote a false epoch'] },
   },
   {
     name: 'replaced-primary-reads-its-successor-in-dns',
@@ -57,7 +57,7 @@ export const replacedPrimaries: readonly Scenario[] = [
       await untilInDns(stage);
       await untilFenced(stage);
       // The schedule fires at any second of its minute, so two passes can be two minutes apart.
-      await untilPaged(stage, `so its clients do not write to ${primary}`, transientMs + 2 * minute);
+      await untilPaged(stage, `so clients that follow it do not write to ${primary}`, transientMs + 2 * minute);
       stage.caches.overwriteKey(primary, undefined);
       await untilFenced(stage, 130 * second);
       await mustSay(stage, 'gdf status sessions', { status: 1, words: /us-east-1 \(epoch 1\), outdated/ });
@@ -122,7 +122,7 @@ export const replacedPrimaries: readonly Scenario[] = [
       });
       await stage.people.start(primary);
       await untilKey(stage, { value: `2 ${primary}`, within: minute });
-      await mustSay(stage, 'gdf acknowledge sessions', { status: 0, words: /acknowledges/ });
+      await mustSay(stage, 'gdf acknowledge sessions', { status: 0, words: /\S+ acknowledged the / });
       await untilPaged(stage, 'an acknowledgement indicates that us-west-2 has taken over', 4 * minute);
       await untilKey(stage, { value: `2 ${primary}` });
     },

@@ -22,7 +22,7 @@ const untilFollowing = async (stage: Stage, region: string, at: Site = stage.pre
   await stage.until(`the service of ${region} follows`, () => told() > before, { within: 12 * minute, every: second });
   const hosts = String(stage.ecs.hosts(region));
   if (hosts !== stage.see.host(at))
-    throw new Error(`a page reports that ${region} has rejoined, and its tasks have ${hosts}`);
+    throw new Error(`a page reports that ${region} has the new endpoint, but its tasks have ${hosts}`);
 };
 
 const switchOver = async (stage: Stage, to = stage.preferred): Promise<void> => {

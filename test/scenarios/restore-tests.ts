@@ -90,7 +90,7 @@ export const restoreTests: readonly Scenario[] = [
       const before = changes();
       match(
         JSON.stringify(await run(stage, { dryRun: true })),
-        /only a test shows.*RestoreUntested|RestoreUntested.*only a test/,
+        /only a restore test can verify.*RestoreUntested|RestoreUntested.*only a restore test/,
       );
       await Promise.all([start(stage, test), start(stage, test)]);
       const [first, second] = [await closed(stage), await closed(stage)];
@@ -165,7 +165,7 @@ export const restoreTests: readonly Scenario[] = [
       stage.elasticache.addReplicationGroup(testCluster);
       const { obstacles } = await run(stage, { dryRun: true });
       match(obstacles.join('\n'), /one Availability Zone.*\n.*no security group sg-.*\n.*valkey 8\.0.*\n.*Disabled/);
-      match((await run(stage, test)).reason, /no restore test made it/);
+      match((await run(stage, test)).reason, /was not created by a restore test/);
       await turn(stage);
       await untilPaged(stage, 'DIFFERENCE: catalog in us-west-2: RestoreWouldFail', 16 * minute);
       behaviour.flaws = {};
@@ -173,7 +173,7 @@ export const restoreTests: readonly Scenario[] = [
       deepStrictEqual(subjects(stage).slice(2).sort(), [
         'DIFFERENCE: catalog in us-west-2: RestoreWouldFail',
         'DIFFERENCE: catalog in us-west-2: TestClusterLeft',
-        'OK: catalog in us-west-2: RestoreWouldFail is over',
+        'OK: catalog in us-west-2: RestoreWouldFail resolved',
       ]);
       deepStrictEqual(calls(stage, 'elasticache:DeleteReplicationGroup'), []);
     },

@@ -62,7 +62,7 @@ export const switches: readonly Scenario[] = [
       stage.caches.kill(stage.primary);
       await untilPaged(stage, 'OutageIgnored');
       stage.caches.restart(stage.primary);
-      await untilPaged(stage, 'The checks of us-west-2 have passed since', 6 * minute);
+      await untilPaged(stage, 'Health checks in us-west-2 have been passing since', 6 * minute);
       await untilPaged(stage, 'Repopulate it', minute);
     },
     expect: { promotions: 0, primary: 'us-east-1' },

@@ -190,7 +190,7 @@ export const switchovers: readonly Scenario[] = [
     about: 'People ask what a switchover would do: they read it, and nothing is changed.',
     play: async (stage) => {
       await switchOver(stage, { dryRun: true });
-      await untilPaged(stage, 'their writes wait');
+      await untilPaged(stage, 'writes are paused until');
       await staysFor(stage, minute);
     },
     expect: { promotions: 0, primary: home, pages: ['DRY RUN, nothing changed: sessions in us-west-2'] },
@@ -209,7 +209,7 @@ export const switchovers: readonly Scenario[] = [
     play: async (stage) => {
       stage.functions.deactivate(standby, 'FenceCache');
       await switchOver(stage);
-      await untilPaged(stage, `FenceUnavailable: FenceCache in ${standby} was idle`, minute);
+      await untilPaged(stage, `FenceUnavailable: FenceCache in ${standby} was inactive`, minute);
       await stage.advance(2 * minute);
       await switchOver(stage);
       await untilPublished(stage);
@@ -242,7 +242,7 @@ export const switchovers: readonly Scenario[] = [
       await switchOver(stage, { to: home });
       await untilPaged(stage, 'ChangeInProgress', minute);
     },
-    expect: { promotions: 1, primary: standby, pages: ['Start the switchover again in some minutes'] },
+    expect: { promotions: 1, primary: standby, pages: ['Start the switchover again in a few minutes'] },
   },
   {
     name: 'switchover-held-by-an-outage',

@@ -15,7 +15,8 @@ import {
 const [home, refuge, third] = ['us-east-1', 'us-west-2', 'eu-central-1'];
 const [name, record] = ['sessions-ha.example.internal', 'sessions.example.internal'];
 
-const stranded = (each: string): string => `Clients of ${each} cannot reach the primary: DNS points to another host.`;
+const stranded = (each: string): string =>
+  `Clients that use ${each} cannot reach the primary: DNS points to another host.`;
 const bothStranded = `${stranded(name)} ${stranded(record)}`;
 
 /** The sandbox's delay of a health check, and five seconds for the first failure of the change. */
@@ -83,7 +84,7 @@ const rows: readonly Scenario[] = [
       promotions: 1,
       primary: refuge,
       pages: [
-        `Clients that use ${name} and of ${record} will pick up the new endpoint in about a minute plus the DNS TTL.`,
+        `Clients that use ${name} and ${record} will pick up the new endpoint in about a minute plus the DNS TTL.`,
       ],
     },
   },
@@ -110,7 +111,7 @@ const rows: readonly Scenario[] = [
       promotions: 1,
       primary: refuge,
       pages: [
-        `The cache accepts writes: ${refuge} is the primary, and a test write succeeded. Clients that use ${name} will pick up the new endpoint in about a minute plus the DNS TTL. Clients of ${record} cannot reach the primary`,
+        `The cache accepts writes: ${refuge} is the primary, and a test write succeeded. Clients that use ${name} will pick up the new endpoint in about a minute plus the DNS TTL. Clients that use ${record} cannot reach the primary`,
         `If any client still uses ${record}, point it to ${name}.`,
         // Once the name has followed, line 1 excepts only the clients of the record.
         `The cache accepts writes: a test write succeeded on every shard in ${refuge}. ${stranded(record)}\n`,
@@ -133,7 +134,7 @@ const rows: readonly Scenario[] = [
       promotions: 2,
       primary: home,
       pages: [
-        `The cache accepts writes: ${home} is the primary, and a test write succeeded. Clients of ${name} cannot reach the primary: the takeover flag still points them to the takeover Region.\n`,
+        `The cache accepts writes: ${home} is the primary, and a test write succeeded. Clients that use ${name} cannot reach the primary: the takeover flag still points them to the takeover Region.\n`,
       ],
     },
   },
@@ -160,7 +161,7 @@ const rows: readonly Scenario[] = [
     play: async (stage) => {
       afterStep(stage, { step: 'PromoteRegion' }, () => stage.people.stop(runningIn(stage)));
       await takeOver(stage);
-      await untilPaged(stage, `Clients of ${record} cannot reach the primary`, 3 * minute);
+      await untilPaged(stage, `Clients that use ${record} cannot reach the primary`, 3 * minute);
     },
     expect: { promotions: 1, primary: refuge },
   },
@@ -237,7 +238,7 @@ const rows: readonly Scenario[] = [
       await stage.flag.raise();
       await untilPaged(stage, `aws s3api delete-object --region ${refuge} --bucket failover-flags-`, 6 * minute);
       await stage.flag.remove();
-      await untilPaged(stage, 'NameLeadsElsewhere is over', 6 * minute);
+      await untilPaged(stage, 'NameLeadsElsewhere resolved', 6 * minute);
       await stage.people.turnSwitch(refuge, undefined);
     },
     expect: { promotions: 0, primary: home, pages: ['the takeover flag still points them to the takeover Region'] },

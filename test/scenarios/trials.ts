@@ -41,7 +41,7 @@ const trial = (name: string, about: string, { arrange, status, answers, says, ..
           ? ['it went on after a failed game day']
           : []),
         ...(ran.status === status ? [] : [`the exit status is ${ran.status}`]),
-        ...(/not answered/.test(ran.result) && (says?.test(ran.text) ?? true) ? [] : ['the output lacks something']),
+        ...(/not observed/.test(ran.result) && (says?.test(ran.text) ?? true) ? [] : ['the output lacks something']),
         ...(/sessions|ada|us-(east|west)|\d{12}|amazonaws/.test(text) ? ['the file names something'] : []),
       ];
       if (wrong.length > 0) throw new Error(`${wrong.join('; ')}\n${ran.text}`);
@@ -71,7 +71,7 @@ export const trials: readonly Scenario[] = [
       ...{ writableSeconds: 20, rolesShownSeconds: 45, modifyingSeconds: 70, otherRegionSeconds: 15 },
       clusterSecondaryReads: null,
     },
-    says: /Acknowledged the failover as ada.*No action is needed.*writes are taken +2\d s +40 s +differs/s,
+    says: /Acknowledged the failover as ada.*No action is needed.*writes are accepted +2\d s +40 s +differs/s,
   }),
   trial(
     'in-cluster-mode',
@@ -82,7 +82,7 @@ export const trials: readonly Scenario[] = [
       arrange: () => {},
       status: 0,
       answers: { clusterSecondaryReads: true },
-      says: /is approve for this outage.*Approved as ada/s,
+      says: /is set to approve for this outage.*Approved as ada/s,
     },
   ),
   trial('replication-goes-on', 'reports that a pause does not stop replication.', {
@@ -131,7 +131,7 @@ export const trials: readonly Scenario[] = [
         await gdf.run('gdf pause sessions --reason maintenance');
         const { status, text } = await gdf.run(`gdf trial sessions --to ${file}`);
         const isKept = readFileSync(file, 'utf8') === 'earlier';
-        if (status !== 1 || !isKept || !/stays as it was/.test(text)) throw new Error(`kept: ${isKept}\n${text}`);
+        if (status !== 1 || !isKept || !/was not changed/.test(text)) throw new Error(`kept: ${isKept}\n${text}`);
       } finally {
         await gdf.close();
         rmSync(folder, { recursive: true });

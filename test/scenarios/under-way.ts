@@ -8,7 +8,10 @@ const away = 'us-west-2';
 const pauseTooLate = async (stage: Stage): Promise<void> => {
   await stage.until('the call is noted', () => stage.see.incident(away).intent?.to === away, { within: 10 * minute });
   await stage.advance(5 * second);
-  await mustSay(stage, 'gdf pause sessions', { status: 1, words: /automation is off.*goes on.*gdf resume sessions/s });
+  await mustSay(stage, 'gdf pause sessions', {
+    status: 1,
+    words: /automation is off.*a pause does not stop it.*gdf resume sessions/s,
+  });
 };
 
 /** What people type while a promotion or a game day is under way. */
@@ -46,8 +49,8 @@ export const underWay: readonly Scenario[] = [
           status: 1,
           words: /game day is running.*stop-execution/s,
         });
-      await mustSay(stage, `gdf evacuate ${away}`, { status: 0, words: /ends it without a pass/ });
-      await untilPaged(stage, 'Hold the game day again', 3 * minute);
+      await mustSay(stage, `gdf evacuate ${away}`, { status: 0, words: /the game day will end without passing/ });
+      await untilPaged(stage, 'Run the game day again', 3 * minute);
     },
     expect: { promotions: 2, primary: home },
   },

@@ -65,7 +65,7 @@ const nights: readonly Scenario[] = [
     name: 'decline-wakes-nobody',
     about: 'Neither a decline nor the return of the Region wakes people. The page of the decline knows of the outage.',
     play: waking(/^APPROVE$/, declined),
-    expect: { promotions: 0, pages: ['you are asked again', 'probe-ran'] },
+    expect: { promotions: 0, pages: ['you will be asked again', 'probe-ran'] },
   },
   {
     name: 'request-after-a-decline-wakes',
@@ -137,7 +137,7 @@ const nights: readonly Scenario[] = [
     about: 'Another tool updates the DNS record, and later moves the primary. Each is paged once, and wakes nobody.',
     play: waking(nobody, async (stage) => {
       await stage.people.editRecord(stage.see.host(stage.preferred));
-      await untilPaged(stage, 'RecordMoved is over', 8 * minute);
+      await untilPaged(stage, 'RecordMoved resolved', 8 * minute);
       await stage.people.promote(stage.preferred);
       await stage.advance(7 * minute);
       const { length } = stage.see.pages().filter(({ detail }) => String(detail?.subject).startsWith('ADOPTED'));

@@ -96,12 +96,12 @@ export const wholeRegion: readonly Scenario[] = [
         stage.until(`${count} runs asked`, () => questionsOf(stage) === count, { within: minute });
       const first = expectEvacuation(stage, { order: { ...order, names: ['sessions'] }, status: 0, says: [/lossy/] });
       await untilAsking(1);
-      await expectAnswer(stage, { by: 'ada', status: 1, says: [/sessions stays open\. You started this run/] });
+      await expectAnswer(stage, { by: 'ada', status: 1, says: [/sessions remains pending\. You started this run/] });
 
       let late: Promise<void> | undefined;
       const whileAsked = async (): Promise<void> => {
         const says = [
-          /sessions +us-west-2 +skipped: a run asks/,
+          /sessions +us-west-2 +skipped: a run is waiting for approval/,
           /carts +us-east-1 +can write +held: the request was declined/,
         ];
         late = expectEvacuation(stage, { order, status: 1, says });
@@ -123,7 +123,10 @@ export const wholeRegion: readonly Scenario[] = [
     play: async (stage) => {
       stage.network.cut(east, west);
       await stage.until('a run asks', () => questionsOf(stage) === 1, { within: 5 * minute });
-      const says = [/^sessions: The cache accepts writes: a test write to us-east-1 succeeded/, /sessions stays open/];
+      const says = [
+        /^sessions: The cache accepts writes: a test write to us-east-1 succeeded/,
+        /sessions remains pending/,
+      ];
       await expectAnswer(stage, { by: 'ada', status: 1, says });
       await expectAnswer(stage, { by: 'ada', decline: true, status: 0, says: [/sessions +can write +\d+ s ago/] });
     },

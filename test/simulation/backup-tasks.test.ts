@@ -10,8 +10,8 @@ test('a move takes the newest writes along, is not undone by the same command, a
   told('cache-both-ways', async (stage, gdf) => {
     expect(await gdf(`${move} --dry-run`)).toMatchObject(saying(0, /stop your writers.*Nothing changed/s));
     await stage.caches.write(home, 'first');
-    expect(await gdf(move)).toMatchObject(saying(0, /Restart the clients.*catalog-use1 --final-snapshot/s));
-    expect(await gdf(move)).toMatchObject(saying(1, /they use us-west-2 already/));
+    expect(await gdf(move)).toMatchObject(saying(0, /Restart any clients.*catalog-use1 --final-snapshot/s));
+    expect(await gdf(move)).toMatchObject(saying(1, /they already use us-west-2/));
     await stage.advance(2 * minuteMs);
     expect(await gdf(`${move} --region ${home}`)).toMatchObject(saying(1, /catalog-use1 --final-snapshot/));
     await stage.people.deleteCluster(home);
@@ -57,7 +57,7 @@ test('a full cache moves to larger nodes, and a dead one is restored instead', (
     await stage.people.deleteCluster(home);
     stage.caches.kill(away);
     await stage.advance(7 * minuteMs);
-    expect(await gdf(`${move} --region ${home}`)).toMatchObject(saying(1, /needs a cache that answers/));
+    expect(await gdf(`${move} --region ${home}`)).toMatchObject(saying(1, /requires a responsive cache/));
     expect((await gdf(`gdf evacuate ${away}`)).text).toContain(`gdf restore catalog --region ${home}`);
   }));
 
@@ -66,8 +66,8 @@ test('a move restores no backup that is in doubt', () =>
     stage.caches.kill(home);
     stage.caches.restart(home);
     await stage.advance(2 * minuteMs);
-    expect(await gdf(move)).toMatchObject(saying(1, /--accept.*is in doubt.*--fresh/s));
-    expect(await gdf('gdf backups')).toMatchObject(saying(0, /\d \? .*\d \* .*is in doubt: /s));
+    expect(await gdf(move)).toMatchObject(saying(1, /--accept.*is suspect.*--fresh/s));
+    expect(await gdf('gdf backups')).toMatchObject(saying(0, /\d \? .*\d \* .*is suspect: /s));
     expect(inUse(stage)).toBe(home);
   }));
 
@@ -77,7 +77,7 @@ test('with a lost Region, gdf lists the copies and starts no move', () =>
     await stage.advance(3 * minuteMs);
     expect(await gdf('gdf backups')).toMatchObject(saying(0, /catalog-\d{12} \* .* us-east-1, us-west-2/));
     stage.network.blackout(home);
-    expect(await gdf('gdf backups')).toMatchObject(saying(1, /\* .*B +us-west-2\n.*us-east-1 were not read/s));
+    expect(await gdf('gdf backups')).toMatchObject(saying(1, /\* .*B +us-west-2\n.*us-east-1 could not be read/s));
     expect(await gdf(move)).toMatchObject(saying(1, /us-east-1 could not be read/));
   }));
 

@@ -13,7 +13,7 @@ test('people learn before an outage that their sessions expire between backups, 
     stage.caches.store(home, 2000, { ttlMs: 30 * minuteMs });
     await gdf('gdf backup');
     await stage.advance(6 * minuteMs);
-    const warning = /Most keys expire between backups.* at most \d{3} keys of 20\d\d .*cold cache/s;
+    const warning = /Most keys expire between backups.* at most \d{3} of 20\d\d keys .*cold cache/s;
     expect(await gdf('gdf ready')).toMatchObject(saying(0, warning));
     expect(await gdf('gdf backups')).toMatchObject(saying(0, warning));
     expect(stage.see.pages()).toEqual([]);
@@ -26,7 +26,7 @@ test('among several caches, only the one whose backup has mostly expired stands 
     await Promise.all(['catalog', 'legacy', 'carts'].map((name) => gdf(`gdf backup ${name}`)));
     await stage.advance(15 * minuteMs);
     expect((await gdf('gdf ready')).text.match(/^.*: Most keys expire/gm)).toEqual(['catalog: Most keys expire']);
-    expect((await gdf('gdf ready carts')).text).toMatch(/carts: The cache reports no TTLs/);
+    expect((await gdf('gdf ready carts')).text).toMatch(/carts: The cache does not report TTLs/);
     const beside = await gdf('gdf restore catalog legacy --keep-clients --dry-run');
     expect(beside.text).toMatch(/^catalog .* passed; see below\nlegacy .* passed\n/m);
 
@@ -40,7 +40,7 @@ test('among several caches, only the one whose backup has mostly expired stands 
     expect(text).toMatch(
       /\ncatalog:\n {2}Most keys in the backup have expired, so a restore recovers at most \d+ keys/,
     );
-    expect(text).not.toMatch(/have a TTL|lacks all later writes/);
+    expect(text).not.toMatch(/have a TTL|All later writes are missing/);
   }));
 
 test.each([
@@ -67,8 +67,8 @@ test('after a queue has drained, the page and the dry run say that finished jobs
     await stage.advance(2 * minuteMs);
     await gdf('gdf backup');
     await stage.advance(2 * minuteMs);
-    const warning = /runs finished jobs again.*backups\.catalog\.flushedOnPurpose/s;
-    expect(pageWith(stage, /doubtful/)).toMatch(warning);
+    const warning = /will rerun completed jobs.*backups\.catalog\.flushedOnPurpose/s;
+    expect(pageWith(stage, /suspect/)).toMatch(warning);
     expect((await gdf(`gdf restore --region ${away} --dry-run`)).text).toMatch(warning);
   }));
 

@@ -21,13 +21,13 @@ test('a full cache keeps its clients, whoever starts a restore', () =>
     stage.caches.nemesis.ail({ ...stage.caches.clusterIn(home), nodes: 'all' }, 'oom');
     await stage.advance(2 * minuteMs);
     expect(await gdf('gdf status')).toMatchObject(saying(1, /Free memory(?!.*gdf restore)/s));
-    expect(await gdf('gdf restore')).toMatchObject(saying(1, /Clients were not moved: us-east-1 answers OOM/));
+    expect(await gdf('gdf restore')).toMatchObject(saying(1, /Clients were not moved: us-east-1 responds with OOM/));
     expect(inUse(stage)).toBe(home);
   }));
 
 test('whoever would move clients back to a full cluster reads that first', () =>
   told('cache', async (stage, gdf) => {
-    const warning = /catalog-use1 in us-east-1 currently holds \d+ keys?, but answers OOM/;
+    const warning = /catalog-use1 in us-east-1 currently holds \d+ keys?, but returns OOM/;
     stage.caches.nemesis.ail({ ...stage.caches.clusterIn(home), nodes: 'all' }, 'oom');
     await gdf('gdf restore --fresh');
     stage.caches.kill(away);
@@ -45,9 +45,9 @@ test('the page of an outage has the command that moves clients to an outdated cl
     await stage.advance(6 * minuteMs);
     const page = String(stage.see.pages(away).at(-1)?.detail?.message);
     const [checking = '', accepting = ''] = page.match(/^gdf restore .*--existing.*$/gm) ?? [];
-    expect(await gdf(checking)).toMatchObject(saying(1, /catalog-use1 lacks the writes since/));
+    expect(await gdf(checking)).toMatchObject(saying(1, /catalog-use1 is missing all writes since/));
     expect(page).toMatch(/the run stops if.*:\ngdf restore .*--existing\n/);
-    expect(await gdf(accepting)).toMatchObject(saying(0, /The request accepts this risk: catalog-use1 lacks/));
+    expect(await gdf(accepting)).toMatchObject(saying(0, /The request accepts this risk: catalog-use1 is missing/));
     expect(stage.see.published(home)?.primaryRegion).toBe(home);
   }));
 
@@ -67,7 +67,7 @@ test('behind a cut link, gdf moves clients only with --existing, and says what i
     stage.network.route53('up');
     stage.network.cut(home, away);
     await stage.advance(2 * minuteMs);
-    expect(await gdf('gdf restore')).toMatchObject(saying(1, /--keep-clients.*gdf starts no restore/s));
+    expect(await gdf('gdf restore')).toMatchObject(saying(1, /--keep-clients.*gdf did not start a restore/s));
     expect(await gdf('gdf restore --keep-clients')).toMatchObject(saying(0, /keeps them in us-east-1/));
     expect(inUse(stage)).toBe(home);
     expect(await gdf('gdf restore --existing')).toMatchObject(
@@ -86,7 +86,7 @@ test('while a rollback runs, nothing advises or starts a second restore', () =>
     await stage.advance(minuteMs);
     expect(await gdf('gdf status')).toMatchObject(saying(1, /Wait for the restore.*has been running in us-east-1/));
     expect(await gdf('gdf restore')).toMatchObject(
-      saying(1, /^(?!.*S3 has not copied).*a restore is in progress in us-east-1/s),
+      saying(1, /^(?!.*S3 has not replicated).*a restore is in progress in us-east-1/s),
     );
     const dryRun = await gdf(`gdf restore --region ${home} --dry-run`);
     expect(dryRun).toMatchObject(saying(0, /Wait for the running restore(?!.*gdf restore)/s));
@@ -101,7 +101,7 @@ test('if Step Functions cannot be asked, the page still sees that the cluster is
     await stage.people.deleteCluster(home);
     await stage.advance(6 * minuteMs);
     await gdf(`gdf restore --region ${home} --backup ${backup}`);
-    expect(pagesOf(stage)).toMatch(/^(?!.*gdf restore).*Wait: ElastiCache is creating/s);
+    expect(pagesOf(stage)).toMatch(/^(?!.*gdf restore).*Wait: ElastiCache is recreating/s);
   }));
 
 test('a restore that somebody stops in an outage is paged once', () =>
@@ -113,12 +113,12 @@ test('a restore that somebody stops in an outage is paged once', () =>
     await stage.advance(minuteMs);
     await stage.people.stop(run);
     await stage.advance(7 * minuteMs);
-    expect(pagesOf(stage).match(/Somebody has stopped a restore/g)).toHaveLength(1);
+    expect(pagesOf(stage).match(/Someone stopped a restore/g)).toHaveLength(1);
   }));
 
 test("a datastore's copy gets no clients, and has no outage", () =>
   told('sharded-backups', async (stage, gdf) => {
-    expect(await gdf('gdf restore archive --existing')).toMatchObject(saying(1, /gets no clients/));
+    expect(await gdf('gdf restore archive --existing')).toMatchObject(saying(1, /cannot serve clients/));
     stage.network.blackout(home);
     await stage.advance(5 * minuteMs);
     expect(pagesOf(stage).match(/ALARM: (catalog|archive)/g)).toEqual(['ALARM: catalog']);

@@ -54,7 +54,7 @@ test('an engine that the other Region cannot run is paged within the hour, and c
     await changeAfterBackup(stage, gdf, [redis, valkey]);
     await stage.advance(70 * minuteMs);
     const finding =
-      /upgraded to Valkey 8.2. us-west-2 does not offer valkey 8.2. So a restore goes back to Redis OSS 7.1/;
+      /upgraded to Valkey 8.2. us-west-2 does not offer valkey 8.2. A restore therefore falls back to Redis OSS 7.1/;
     expect(JSON.stringify(stage.see.pages())).toMatch(finding);
     await loseHome(stage);
     expect(await gdf('gdf restore catalog --dry-run')).toMatchObject(saying(0, finding));
@@ -65,7 +65,7 @@ test('an engine that the other Region cannot run is paged within the hour, and c
 test('a backup of a later engine keeps its own, and the dry run warns of that', () =>
   told('cache', async (stage, gdf) => {
     await changeAfterBackup(stage, gdf, [{ engine: 'valkey', engineVersion: '7.2.6' }, redis]);
-    const warning = /would run Valkey 7.2 like its backup, and the cache runs Redis OSS 7.1/;
+    const warning = /would run Valkey 7.2 like its backup, but the cache runs Redis OSS 7.1/;
     expect(await gdf('gdf restore catalog')).toMatchObject(saying(1, warning));
     expect(restoredIn(stage, away)).toMatchObject({ engine: 'valkey' });
   }));

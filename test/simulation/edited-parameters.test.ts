@@ -159,7 +159,7 @@ test('gdf status believes no edit, also while automation is off', () =>
     await stage.people.turnSwitch(east, 'off');
     await edit(stage, east, [host, separated]);
     const before = await gdf('gdf status sessions');
-    expect(before).toEqual(expect.objectContaining(saying(1, /parameter of us-east-1 cannot reach the primary/)));
+    expect(before).toEqual(expect.objectContaining(saying(1, /parameter in us-east-1 cannot reach the primary/)));
     expect(before.text).not.toMatch(/rebuild|stranger|Wait for the restart/);
     await stage.advance(3 * minuteMs);
     const subjects = stage.see.pages(east).map(({ detail }) => String(detail?.subject).split(': ').at(-1));
@@ -181,7 +181,7 @@ test.each([
     await edit(stage, west, edits);
     const status = await gdf('gdf status catalog');
     expect(status).toEqual(
-      expect.objectContaining(saying(1, /parameter of us-west-2 cannot reach the active cluster/)),
+      expect.objectContaining(saying(1, /parameter in us-west-2 cannot reach the active cluster/)),
     );
     expect(status.text).toMatch(/ParameterEdited.*us-west-2 +none +not valid/s);
   }),

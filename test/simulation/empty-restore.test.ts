@@ -27,7 +27,7 @@ test.each(['spares', 'sharded-spares', 'lone-node', 'serverless'] as const)(
       await backUpJobs(stage, gdf);
       await loseHome(stage);
       expect(await gdf(empty)).toMatchObject(
-        saying(0, /database takes the full load.*restored in us-west-2 without data/s),
+        saying(0, /database will take the full load.*restored in us-west-2 without data/s),
       );
       expect(inUse(stage)).toBe(away);
       expect(stage.see.holds(away, 'job:1')).toBe(false);
@@ -41,9 +41,9 @@ test.each(['spares', 'sharded-spares', 'lone-node', 'serverless'] as const)(
       await stage.advance(5 * minuteMs);
       stage.network.blackout(away);
       await stage.advance(3 * minuteMs);
-      expect(await gdf('gdf restore catalog')).toMatchObject(saying(0, /is restored in us-east-1,/));
+      expect(await gdf('gdf restore catalog')).toMatchObject(saying(0, /was restored in us-east-1,/));
       expect(['job:1', 'new'].map((key) => stage.see.holds(spare, key))).toEqual([false, true]);
-      expect(JSON.stringify(stage.see.pages())).not.toMatch(/DATA LOST:|in doubt\./);
+      expect(JSON.stringify(stage.see.pages())).not.toMatch(/DATA LOST:|suspect\./);
     }),
 );
 
@@ -57,7 +57,7 @@ test('until the empty cache has a backup, a restore starts empty again', () =>
     await stage.advance(5 * minuteMs);
     stage.network.blackout(home);
     await stage.advance(3 * minuteMs);
-    const again = /Clients got an empty cache on.*restored in us-west-2 without data/s;
+    const again = /Clients were moved to an empty cache on.*restored in us-west-2 without data/s;
     expect(await gdf('gdf restore catalog')).toMatchObject(saying(0, again));
     expect(stage.see.holds(away, 'job:1')).toBe(false);
   }));
@@ -103,7 +103,7 @@ test.each([
     expect(await gdf(`gdf restore catalog${other}`)).toMatchObject(saying(1, running));
     await stage.people.stop(restoresIn(stage).at(-1)?.arn ?? '');
     expect(await gdf(`gdf restore catalog${other}`)).toMatchObject(saying(1, stopped));
-    const [, again = ''] = /To continue: .*?(gdf restore .*)/.exec((await gdf('gdf status catalog')).text) ?? [];
+    const [, again = ''] = /To resume: .*?(gdf restore .*)/.exec((await gdf('gdf status catalog')).text) ?? [];
     expect(await gdf(again)).toMatchObject({ status: 0 });
     expect(stage.see.holds(away, 'job:1')).toBe(begun === '');
   }),

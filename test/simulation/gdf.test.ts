@@ -39,7 +39,7 @@ test('gdf neither waits for a lost Region, nor starts a run there', async () => 
   );
   expect(acknowledge).toMatchObject({ status: 2, text: expect.stringContaining('us-west-2 is taking over: wait') });
   expect(plan).toMatchObject({ status: 2, text: expect.stringContaining('us-west-2 is already the primary') });
-  expect(report?.text).toContain('the alarms in us-east-1: no answer');
+  expect(report?.text).toContain('the alarms in us-east-1: no response');
   expect(report?.ms).toBeLessThan(6000);
   expect(unknown?.text).toContain('other was not found, and us-east-1 is not responding');
 });

@@ -27,8 +27,10 @@ test('a serverless cache moves only after a test, which counts in both Regions, 
     stage.elasticache.delays.nextExportedFile = 2.5 * minuteMs;
     await backUp(stage, gdf);
     expect(await gdf('gdf ready catalog')).toMatchObject(saying(0, /Unproven until a restore test has loaded/));
-    expect(await gdf('gdf restore catalog --fresh')).toMatchObject(saying(1, /moved no clients: catalog is unproven/));
-    const record = /Waiting until S3 has copied.*US\$ 0.01 an hour.*as 3 files.*state available/s;
+    expect(await gdf('gdf restore catalog --fresh')).toMatchObject(
+      saying(1, /did not move the clients: catalog is unproven/),
+    );
+    const record = /Waiting for S3 to copy.*US\$ 0.01 per hour.*as 3 files.*state available/s;
     expect(await gdf('gdf restore catalog --test')).toMatchObject(saying(0, record));
 
     await stage.advance(15 * minuteMs);
@@ -39,13 +41,13 @@ test('a serverless cache moves only after a test, which counts in both Regions, 
     await stage.advance(10 * minuteMs);
     const { text } = await gdf(`gdf restore catalog --region ${away} --dry-run`);
     expect(text).toContain('has up to 10 GB, and up to 5000 ECPUs per second');
-    expect(text).not.toMatch(/unproven|lacks what the cache had/);
+    expect(text).not.toMatch(/unproven|the original cache/);
   }));
 
 test.each([
-  ['refused', 1, /would probably fail too.*Please send it/s],
+  ['refused', 1, /would probably fail too.*Please share it/s],
   ['create-failed', 1, /is create-failed/],
-  ['empty', 1, /would probably fail too.*is empty.*restore it on nodes/s],
+  ['empty', 1, /would probably fail too.*is empty.*restore it to a node-based cluster/s],
   ['first-file', 1, /of the backup's 320 keys/],
 ] as const)('if AWS answers a restore from S3 with %s, the cache stays unproven', (serverlessFromS3, status, words) =>
   told('serverless', async (stage, gdf) => {
@@ -81,7 +83,7 @@ test('clients get a serverless cache that has loaded nothing only when people ac
     await stage.advance(5 * minuteMs);
     expect(inUse(stage)).toBe(home);
     const compared = await gdf(offeredIn(failed, '--existing'));
-    expect(compared).toMatchObject(saying(1, /catalog-usw2 in us-west-2 holds 0 keys/));
+    expect(compared).toMatchObject(saying(1, /catalog-usw2 in us-west-2 currently holds 0 keys/));
     expect(await gdf(offeredIn(compared, '--accept'))).toMatchObject({ status: 0 });
     expect(inUse(stage)).toBe(away);
   }));
@@ -125,7 +127,7 @@ test('a serverless cache whose keys expire before any test moves away and home b
     stage.caches.flush(home);
     keepBusy(home);
     await gdf('gdf backup catalog --accept');
-    expect(await gdf('gdf restore catalog --test')).toMatchObject(saying(1, /no test can find them/));
+    expect(await gdf('gdf restore catalog --test')).toMatchObject(saying(1, /a test will not find any of them/));
     await stage.advance(15 * minuteMs);
 
     const leaving = await refusalOf(away);

@@ -11,14 +11,14 @@ const seven = { ...asInitWrites, shape: 'seven', profile: 'economy' } as const;
 /** What the details must say if a row has this cell. */
 const claims: Readonly<Record<'status' | 'ready', readonly (readonly [cell: RegExp, details: RegExp])[]>> = {
   status: [
-    [/^accepted$/, /^\S+ +(Clients (can|could) write|The cache accept)(?!.* not reach)/],
+    [/^accepted$/, /^\S+ +(Clients (can|could) write|The cache accept)(?!.* cannot reach)/],
     [/^DOWN(,|$)/, /^\S+ +Clients cannot write/],
     [/^DOWN for some$/, /^.*(cannot write|cannot reach)/],
     [/^backup, /, / old /],
     [/^ok$/, /^(?!.* {2}(stuck|restarting|behind|unknown) {2})/s],
     [/^stuck$/, / stuck /],
-    [/^approve$/, /waits for approval\. To respond/],
-    [/^restore$/, /restore the cache in \S+ To do that/],
+    [/^approve$/, /is waiting for approval\. To respond/],
+    [/^restore$/, /restore the cache in \S+ To restore:/],
     [/^restoring/, /A restore has been running/],
   ],
   ready: [
@@ -73,7 +73,7 @@ test.each([{}, { ecsServices: true } as const])(
       expect(await gdf('gdf status')).toMatchObject(
         saying(
           1,
-          /^us-east-1 is not responding\..* by [\d:]+ UTC: \S+ approve --all\nIf your application fails too.*restore --all$/s,
+          /^us-east-1 is not responding\..* by [\d:]+ UTC: \S+ approve --all\nIf your application is also failing.*restore --all$/s,
         ),
       );
 
@@ -107,7 +107,7 @@ test(
         saying(0, /jobs: Clients cannot write.*automation: off.*restore jobs\n.*add --caches\.$/s),
       );
       expect(await gdf('gdf status --caches')).toMatchObject(saying(1, /^(?!.*exit status)/s));
-      expect(await gdf('gdf ready')).toMatchObject(saying(0, /\nThe exit status is 0, because .*$/));
+      expect(await gdf('gdf ready')).toMatchObject(saying(0, /\nThe exit status is 0 because .*$/));
       expect(JSON.parse((await gdf('gdf status --json')).text)).toHaveLength(2);
 
       stage.ecs.change(stage.ecs.web(home), { runTask: failingTask });

@@ -13,7 +13,11 @@ test('gdf restore --all restores each cache of a lost Region once, also after Ct
 
     const plan = await gdf('gdf restore --all --dry-run');
     expect(plan).toMatchObject({ status: 0, shown: caches.map((datastore) => ({ kind: 'dryRun', datastore })) });
-    for (const warning of [/names no such path/g, /could not follow/g, /carts is unproven/g])
+    for (const warning of [
+      /does not declare one \(reachesOthers\)/g,
+      /cannot currently be updated/g,
+      /carts is unproven/g,
+    ])
       expect(plan.text.match(warning)).toHaveLength(1);
     expect(plan.result.split('\n').length).toBeLessThan(25);
 
@@ -21,7 +25,7 @@ test('gdf restore --all restores each cache of a lost Region once, also after Ct
     expect(interrupted).toMatchObject(saying(130, /Not started: legacy, carts\.\n.*without gdf: catalog\./));
     await stage.advance(30_000);
     expect(restoresIn(stage)).toHaveLength(1);
-    expect(await gdf(offered(interrupted, 'To continue'))).toMatchObject(saying(0, /running since.*Restored 3 of 3/s));
+    expect(await gdf(offered(interrupted, 'To resume'))).toMatchObject(saying(0, /running since.*Restored 3 of 3/s));
     expect(regionsInUse(stage)).toEqual([away, away, away]);
 
     const again = await gdf('gdf restore catalog carts --json');

@@ -24,13 +24,13 @@ test('all caches get the backups that were shown, within 45 s of the slowest res
 
     stage.network.heal(home);
     await stage.advance(5 * minuteMs);
-    expect(await gdf(`gdf restore --all --existing --region ${home}`)).toMatchObject(saying(0, /name them/));
+    expect(await gdf(`gdf restore --all --existing --region ${home}`)).toMatchObject(saying(0, /specify them by name/));
     const goHome = `gdf restore --all --fresh --region ${home}`;
     const moved = await gdf(goHome);
     expect(moved).toMatchObject(
       saying(0, /blocks the next restore[\s\S]*delete it:(\n {2}aws .*){3}[\s\S]*Moved 3 of 3/),
     );
-    expect([/has not moved/g, /gdf ready/g].map((words) => moved.result.match(words)?.length)).toEqual([1, 1]);
+    expect([/was not moved/g, /gdf ready/g].map((words) => moved.result.match(words)?.length)).toEqual([1, 1]);
     await stage.advance(2 * minuteMs);
     expect((await gdf(offered(moved, 'To see what the next'))).text).toMatch(/^(?!.*--test).*A test cannot start/s);
     expect(await gdf(goHome)).toMatchObject(saying(0, /(already there.*){3}Nothing was started/s));
@@ -52,7 +52,9 @@ test('behind a network partition no cache is restored, until people choose that 
     const created = await gdf(offered(refused, 'To create the cluster'));
     expect(await gdf('gdf restore --all --existing')).toMatchObject(refusal);
     expect(regionsInUse(stage)).toEqual([home, home, home]);
-    expect(await gdf(offered(created, 'To move the clients'))).toMatchObject(saying(0, /lose what only.*3 of 3/s));
+    expect(await gdf(offered(created, 'To move the clients'))).toMatchObject(
+      saying(0, /lose any data that exists only.*3 of 3/s),
+    );
   }));
 
 test('a failed dry run and a failed start stop no other cache, and the same command finishes', () =>
@@ -99,9 +101,9 @@ test('after Ctrl-C, a move leaves it to people to give clients the earlier backu
     const interrupted = await gdf(`gdf restore --all --fresh --region ${away}`, afterNextStart(stage));
     expect(interrupted).toMatchObject(saying(130, /carts is unproven.*before the restore: legacy.*writers stopped/s));
     await stage.advance(10_000);
-    const second = await gdf(offered(interrupted, 'To continue'));
+    const second = await gdf(offered(interrupted, 'To resume'));
     expect(second).toMatchObject(saying(1, /catalog .*unfinished move\nlegacy .*moved/));
-    expect(await gdf(offered(second, 'If your writers have stayed stopped'))).toMatchObject({ status: 0 });
+    expect(await gdf(offered(second, 'If your writers have remained stopped'))).toMatchObject({ status: 0 });
     await stage.advance(minuteMs);
     expect(regionsInUse(stage)).toEqual([away, away, home]);
   }));

@@ -12,7 +12,7 @@ test('gdf says that a move is over only when the services follow, and the report
 
     ecs.change(ecs.web(home), { runTask: failingTask });
     const moved = await gdf(`gdf switchover sessions --region ${away}`);
-    expect(moved).toMatchObject(saying(0, /they get a new host only with a restart/));
+    expect(moved).toMatchObject(saying(0, /They need a restart to pick up a new endpoint/));
     expect(await gdf('gdf status sessions')).toMatchObject(saying(1, /2 restarting\.\n +Wait for the restart/));
 
     await advance(6 * minuteMs);
@@ -20,11 +20,13 @@ test('gdf says that a move is over only when the services follow, and the report
       { canAllWrite: false, services: [{ state: 'stuck' }, { region: away, service: 'web', state: 'follows' }] },
     ]);
     expect(await gdf('gdf ready sessions')).toMatchObject(saying(1, /Would not pick up a new endpoint: RestartStuck/));
-    expect(await sentencesOf()).toMatch(/web in us-east-1 is stuck.*\n.*web in us-west-2 follows/);
+    expect(await sentencesOf()).toMatch(/web in us-east-1 is stuck.*\n.*web in us-west-2 has the new endpoint/);
 
     await gdf(`gdf switchover sessions --region ${home} --wait`);
     const run = /Execution: \S+:(\S+)(?![\s\S]*Execution:)/.exec(moved.text)?.[1];
-    expect(await sentencesOf(` --run ${run}`)).toMatch(/us-east-1 is in an unknown state.*\n.*us-west-2 follows/);
+    expect(await sentencesOf(` --run ${run}`)).toMatch(
+      /us-east-1 is in an unknown state.*\n.*us-west-2 has the new endpoint/,
+    );
     expect(await sentencesOf()).toMatch(/us-west-2 is restarting/);
   }));
 
@@ -34,7 +36,7 @@ test('a game day begins only with services that would follow, waits for them, an
     await advance(2 * minuteMs);
     const ready = await gdf('gdf ready sessions');
     expect(ready).toMatchObject(
-      saying(1, /controller CODE_DEPLOY.*Not ready: the ECS services of sessions in us-east-1/s),
+      saying(1, /CODE_DEPLOY deployment controller.*Not ready: the ECS services of sessions in us-east-1/s),
     );
     expect(ready.text).not.toContain('Ready for a failover');
     expect(await gdf('gdf game-day --dry-run')).toMatchObject(saying(1, /RestartWouldFail in us-east-1/));
@@ -55,7 +57,7 @@ test('the services of a cache are restarted when a restore moves its clients', (
   told({ shape: 'spares', ecsServices: true }, async ({ advance }, gdf) => {
     await advance(10 * minuteMs);
     expect(await gdf('gdf restore catalog --fresh')).toMatchObject(
-      saying(0, /services write to catalog-use1 until their restart/),
+      saying(0, /services will keep writing to catalog-use1 until they restart/),
     );
     expect(await gdf('gdf status catalog')).toMatchObject(saying(1, /production\/web +us-east-1 +restarting/));
     await advance(5 * minuteMs);
@@ -87,7 +89,10 @@ test('gdf status shows what became of a service after it had followed', () =>
     await advance(3 * minuteMs);
     ecs.release(ecs.web(away), { secrets: {}, environment });
     expect(await status(4)).toMatchObject(
-      saying(0, /would not follow the next move.*RestartWouldFail in us-west-2: production\/web does not read/s),
+      saying(
+        0,
+        /would not pick up the next endpoint change.*RestartWouldFail in us-west-2: production\/web does not read/s,
+      ),
     );
     ecs.release(ecs.web(away), {
       secrets,
@@ -96,7 +101,7 @@ test('gdf status shows what became of a service after it had followed', () =>
     await gdf(`gdf switchover sessions --region ${away}`);
     const beside = await status(6);
     expect(beside).toMatchObject(
-      saying(0, /us-west-2 +follows .*, but QUEUE_URL of its container web has the fixed host/),
+      saying(0, /us-west-2 +follows .*, but QUEUE_URL of its container web has the hard-coded host/),
     );
     expect(JSON.stringify([beside, see.pages(away)])).not.toContain('an-invented-password');
 

@@ -60,7 +60,7 @@ test('a rollback stands beside the live cluster, puts its later backups in doubt
   told('spares', async (stage, gdf) => {
     const good = await backUp(stage, gdf);
     stage.caches.store(home, 500, { prefix: 'bad' });
-    expect(await gdf(`gdf restore catalog --backup ${good}`)).toMatchObject(saying(1, /To look at catalog-use1-b/));
+    expect(await gdf(`gdf restore catalog --backup ${good}`)).toMatchObject(saying(1, /To inspect catalog-use1-b/));
     const damaged = await backUp(stage, gdf);
     expect(ledTo(stage)).toEqual([first.id]);
 
@@ -71,7 +71,7 @@ test('a rollback stands beside the live cluster, puts its later backups in doubt
     expect(await gdf('gdf backups catalog')).toMatchObject(saying(0, new RegExp(`\\? ${damaged} is suspect`)));
 
     const back = `gdf restore catalog --existing --cluster-id ${first.id}`;
-    expect(await gdf(back)).toMatchObject(saying(1, /may hold damaged data/));
+    expect(await gdf(back)).toMatchObject(saying(1, /may contain corrupted data/));
     expect(await gdf(`${back} --accept`)).toMatchObject({ status: 0 });
     await stage.advance(3 * minuteMs);
     expect(ledTo(stage)).toEqual([first.id]);
@@ -95,7 +95,7 @@ test('a secret that the cache refused is named before a restore at home would ta
     await stage.advance(11 * minuteMs);
     stage.caches.kill(first);
     expect(await gdf('gdf restore catalog --dry-run')).toMatchObject(
-      saying(0, /refused the password in the secret in us-east-1/),
+      saying(0, /rejected the password in the secret in us-east-1/),
     );
   }));
 
@@ -129,9 +129,7 @@ test('a deployment that removes the spare in use sends no client back, and says 
     deploy(true);
     await stage.advance(6 * minuteMs);
     expect(ledTo(stage)).toEqual([spare.id]);
-    expect(stage.see.pages(home).at(-1)?.detail?.message).toContain(
-      "restore.us-east-1.spare to 'catalog-use1-b' again",
-    );
+    expect(stage.see.pages(home).at(-1)?.detail?.message).toContain("restore.us-east-1.spare back to 'catalog-use1-b'");
     deploy(false);
     await stage.advance(12 * minuteMs);
     expect(await gdf('gdf status catalog')).toMatchObject(saying(0, /catalog-use1-b in us-east-1 is in use/));

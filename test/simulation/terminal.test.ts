@@ -47,7 +47,7 @@ const atATerminal = async (
 
 test('on a good day, each command fits 80 columns and ends with its verdict', () =>
   atATerminal({ shape: 'backups' }, async (type) => {
-    await type('gdf status', /^catalog: A restore would not work\. See why: \S+ ready catalog$/);
+    await type('gdf status', /^catalog: A restore would not work\. For details: \S+ ready catalog$/);
     await type('gdf ready', /^The exit status is 0 only because it ignores backed-up caches\./);
     await type('gdf ready --caches', /^Not ready for a restore: catalog in us-west-2\.$/);
     await type(
@@ -59,9 +59,9 @@ test('on a good day, each command fits 80 columns and ends with its verdict', ()
     await type('gdf restore --dry-run', /^Dry run: a real run would be blocked or fail\./);
     await type('gdf evacuate us-east-1 --dry-run', /^Dry run: gdf would move 1 datastore out of us-east-1\./);
     const moved = await type('gdf evacuate us-east-1', /^1 of 1 datastore left us-east-1\. Their clients can write\.$/);
-    expect(moved).toMatch(/sessions +\d+ s {2}ElastiCache was asked.*sessions +\d+ s {2}the parameter points/s);
-    expect(await type('gdf history', /^Newest: switchover of sessions .*: lossless\.$/)).not.toContain('-dry');
-    expect(await type('gdf history --all', /^Newest: /)).toContain('-dry');
+    expect(moved).toMatch(/sessions +\d+ s {2}requested that ElastiCache.*sessions +\d+ s {2}the parameter points/s);
+    expect(await type('gdf history', /^Latest: switchover of sessions .*: lossless\.$/)).not.toContain('-dry');
+    expect(await type('gdf history --all', /^Latest: /)).toContain('-dry');
     expect(await type('gdf history --json', /]$/)).toContain('-dry');
   }));
 
@@ -75,7 +75,7 @@ test('in an outage, each command fits 80 columns and ends with its verdict', () 
     await type('gdf approve --all --dry-run', /^Dry run: you would approve 1 of 1 request\./);
     await type('gdf approve', /^Approved\./);
     await stage.advance(60_000);
-    await type('gdf history', /^Newest.*: failover of sessions .*: lossy\.$/);
+    await type('gdf history', /^Latest.*: failover of sessions .*: lossy\.$/);
   }));
 
 test('gdf trial --yes approves although its first read of the request fails, and names the true deadline', () =>
@@ -87,9 +87,9 @@ test('gdf trial --yes approves although its first read of the request fails, and
     const text = await type(`gdf trial sessions --to ${file}`, /^The trial passed\.$/);
     rmSync(file);
     expect(text).toMatch(/could not be read.*Approved as ada/s);
-    const [, givesUpAt] = /gives\s+up\s+at\s+(\S+)/.exec(text) ?? [];
+    const [, givesUpAt] = /will\s+time\s+out\s+at\s+(\S+)/.exec(text) ?? [];
     expect(text).toContain(`decline the failover to us-west-2 by ${givesUpAt}`);
-    const history = await type('gdf history', /^Newest: /);
+    const history = await type('gdf history', /^Latest: /);
     expect(
       history
         .match(/game day +passed|switchover {2,}\w+/g)

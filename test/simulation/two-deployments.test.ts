@@ -63,7 +63,9 @@ test('a pause says that it has no effect, if another deployment has the datastor
   withTwoDeployments(async ({ world, production }) => {
     for (const name of ['staging', 'absent']) {
       const session = sessionIn({ ...world, config: { ...productionConfig, name } });
-      const words = new RegExp(`This switch has no effect in ${away}: the deployment ${name} does not have sessions`);
+      const words = new RegExp(
+        `This switch has no effect in ${away}: the deployment ${name} does not include sessions`,
+      );
       await mustSay({ ...production.stage, session }, 'gdf pause sessions', { status: 0, words });
     }
   }));
