@@ -1,4 +1,7 @@
-/** `npm run explore`: plays random stories of faults and of people's actions, and judges each as a user would. */
+/**
+ * `npm run explore`: simulates random stories of faults and operator actions, and evaluates each from the user's point
+ * of view.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { Profile } from '../functions/contract/policy.ts';
@@ -34,7 +37,7 @@ npm run explore -- --sequence JSON [--shape SHAPE] [--profile P]
 const SEQUENCES_PER_LINE = 250;
 
 const text = { type: 'string' } as const;
-/** A worker's heap grows with each configuration that it has played, so no worker plays a whole search. */
+/** A worker's heap grows with each configuration that it simulates, so a search is split across several workers. */
 const SEQUENCES_PER_WORKER = 40;
 
 const options = {
@@ -81,7 +84,7 @@ await runProgram('explore', async () => {
         say(`${played.length} of ${runs} sequences`);
       for (const { kind, course, text: why, sequence, world: where } of news) {
         say(`\n✗ ${kind} (seed ${explored.seed})\n${course.join('\n')}\n  => ${why}`);
-        // The name of an act may have an apostrophe, which would end the shell's quotes.
+        // An act's name may contain an apostrophe, which would end the shell's quoting.
         const json = JSON.stringify(sequence).replaceAll("'", '\\u0027');
         say(`  npm run explore -- --sequence '${json}'${flagsOf(where)}`);
       }
@@ -92,7 +95,7 @@ await runProgram('explore', async () => {
   return status;
 });
 
-/** Splits the seeds among short-lived workers, until the time is over. */
+/** Distributes the seeds among short-lived workers until the time limit. */
 function* batchesOf(all: Share, jobs: number): Generator<Share> {
   const size = Math.min(SEQUENCES_PER_WORKER, Math.ceil(all.seeds.length / jobs));
   for (let done = 0; done < all.seeds.length && Date.now() < all.until; done += size)

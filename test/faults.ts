@@ -1,6 +1,6 @@
 /**
- * `npm run faults`: tries every fault at every call of our functions, in the simulation, and checks every promise each
- * time.
+ * `npm run faults`: tries every fault at every call of our functions, in the simulation, and checks every guarantee
+ * each time.
  */
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -14,8 +14,8 @@ import { inProcesses } from './simulation/campaign/processes.ts';
 
 const REPORT = 'faults-report.json';
 /**
- * The most cells that one process plays. Starting a process costs as much as a dozen cells, but an old process gets
- * slow.
+ * The maximum number of cells per process. Starting a process costs as much as a dozen cells, but a long-running
+ * process slows down.
  */
 const MOST_OF_A_PROCESS = 1000;
 
@@ -73,7 +73,7 @@ async function play(cells: readonly Cell[], { seed, jobs }: { seed: number; jobs
     for (const problem of result.problems) console.log(`VIOLATION ${result.cell}\n  ${problem}`);
     if (results.length % 500 === 0) console.log(`${results.length} of ${cells.length} cells`);
   };
-  // `dealt` makes all shares take about as long, so that no job waits for the last one.
+  // `dealCards` gives all shares a similar duration, so that no job waits for the last one.
   const shares = dealt(cells, jobs * Math.ceil(cells.length / jobs / MOST_OF_A_PROCESS)).filter(
     ({ length }) => length > 0,
   );

@@ -20,7 +20,7 @@ const help = `npm run fuzz: bad input through every way in. Nothing may be chang
 
 Exit status: 0 nothing found, 1 a violation, 2 it could not start.`;
 
-/** Names that scripts may still use, with the way in that covers their input. */
+/** Old names that scripts may still use, mapped to the entry point that covers their input. */
 const renamed: Readonly<Record<string, string>> = {
   'wrapped-alarm': 'alarm',
   'alarm-on-the-wire': 'alarm',

@@ -11,7 +11,7 @@ registerHooks({
     specifier === '@jest/globals' ? { url, shortCircuit: true } : next(specifier, context),
 });
 
-/** Long, because a slow test on a shared machine is no failure. */
+/** Generous, because a slow test on a shared machine is not a failure. */
 const timeoutMs = 300_000;
 
 const withTimeout = (run) => () => {

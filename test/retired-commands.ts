@@ -1,6 +1,5 @@
 /**
- * Old commands that scripts may still use. Each names its replacement, and runs it with the flags that still have a
- * meaning.
+ * Retired commands that scripts may still use. Each prints its replacement and runs it with the flags that still apply.
  */
 import { spawnSync } from 'node:child_process';
 import { parse, runProgram } from '../sandbox/commands/command-line.ts';

@@ -1,8 +1,9 @@
 import LightRunner from 'jest-light-runner';
 
 /**
- * With one worker, jest-light-runner runs all projects in Jest's own process, where they share one state. Only the first
- * project gets its set-up, and the second teardown crashes. So each project runs to its end before the next one starts.
+ * With one worker, jest-light-runner runs all projects in Jest's own process, where they share state. Only the first
+ * project gets its set-up, and the second teardown crashes. This runner therefore finishes each project before it
+ * starts the next.
  */
 export default class Runner extends LightRunner {
   #isInBand;

@@ -11,13 +11,13 @@ import type { Played, Share } from './suite/play-worker.ts';
 
 const scenarios = await loadScenarios();
 
-/** `npm run choose-scenarios` writes the list. `npm run simulate -- --all --plain` plays every scenario. */
+/** `npm run choose-scenarios` writes the list. `npm run simulate -- --all --plain` runs every scenario. */
 const played = [...scenarios.values()].filter(({ name }) => !leftOut.includes(name));
 const names = played.map(({ name }) => name);
 
 /**
- * Two processes share the scenarios. One gets those with the usual deployment, about half of the work, so that no
- * deployment is synthesised twice.
+ * Two processes share the scenarios. One gets those that use the standard deployment, which is about half of the work,
+ * so that no deployment is synthesised twice.
  */
 const isUsual = ({ shape = 'two', profile = 'fast', policy, takeover, channels }: Scenario): boolean =>
   shape === 'two' && profile === 'fast' && !policy?.separation && !takeover && !channels;
@@ -34,7 +34,7 @@ const finished = inProcesses<Played>(new URL('./suite/play-worker.ts', import.me
   },
 });
 
-/** Without faults from a seed, each scenario ends as expected, and no promise is broken. */
+/** Without faults from a seed, each scenario ends as expected, and no guarantee is broken. */
 test.each(names)('%s', async (name) => {
   expect(await Promise.race([results.get(name)?.promise, finished])).toEqual([]);
 });
@@ -49,7 +49,7 @@ const isNoCall = (grant: string): boolean =>
     grant,
   );
 
-test('each action that the role of a function allows is used in at least one scenario', async () => {
+test("each action that a function's role allows is used in at least one scenario", async () => {
   await finished;
   // The scenarios have already synthesised these configurations.
   const settings = [
@@ -79,7 +79,7 @@ const isUsed = (grant: string): boolean => {
   );
 };
 
-test('each scenario that test/scenarios/README.md names exists, and is played here', () => {
+test('each scenario listed in test/scenarios/README.md exists and is run here', () => {
   const named = documentedScenarios();
   expect(named.length).toBeGreaterThan(20);
   const isKnown = (name: string): boolean =>

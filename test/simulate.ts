@@ -1,4 +1,4 @@
-/** `npm run simulate`: plays scenarios in the simulation, by seed, and checks every promise on every run. */
+/** `npm run simulate`: runs scenarios in the simulation, by seed, and checks every guarantee on every run. */
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { Profile } from '../functions/contract/policy.ts';
@@ -31,7 +31,7 @@ const RUNS_PER_LINE = 500;
 const promotedIn = (results: readonly Result[]): number =>
   results.reduce((total, { promotions }) => total + promotions, 0);
 
-/** The most runs per requested failover. Some runs make no failover, so the campaign needs a limit. */
+/** The maximum number of runs per requested failover. Some runs do not fail over, so the campaign needs a limit. */
 const RUNS_PER_FAILOVER = 20;
 
 const options = {

@@ -1,13 +1,13 @@
 import TestSequencer from '@jest/test-sequencer';
 import { isQuick } from './suite/parts.ts';
 
-/** A file that waits runs beside one that computes, and each part ends with short files. So no core stands idle. */
+/** A file that waits runs alongside one that computes, and each part ends with short files, so that no core is idle. */
 const slowest = [
   /\/test\/scenarios\./,
   /\/packed\.world\.test\.ts$/,
   // These wait for minutes in real time, while the others keep two cores busy.
   /\/(break-glass|break-glass-trouble|blackout)\.world\.test\.ts$/,
-  // These compute for long, while the next ones wait for servers.
+  // These are CPU-heavy, and run while the next ones wait for servers.
   /\/(explore|capabilities)\.test\.ts$/,
   /\/test\/(proxy|clients|cli)\/.*\.world\.test\.ts$/,
   /\/test\/(world|upgrade)\//,

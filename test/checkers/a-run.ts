@@ -80,11 +80,11 @@ export const ended = (seconds: number, outcome: object | string, name = 'session
   typeof outcome === 'string'
     ? entry(seconds, 'execution', 'FAILED', { region: west, execution: name, error: outcome })
     : entry(seconds, 'execution', 'SUCCEEDED', { region: west, execution: name, output: JSON.stringify(outcome) });
-/** People approved the request of a run. With `caught` they declined it. */
+/** An operator approved a run's request. With `caught`, the operator declined it. */
 export const answered = (seconds: number, state: string, more: Detail = {}): Entry =>
   entry(seconds, 'state', state, { region: west, at: 'exited', execution: 'sessions-1', ...more });
 
-/** The run asks people to waive these guards, and they approve, right before it promotes at `seconds`. */
+/** The run requests approval to override these guards, and gets it right before it promotes at `seconds`. */
 export const approved = (entries: readonly Entry[], waives: readonly string[] = [], seconds = 65): Entry[] => {
   const approval = { owner: arn(), asked: { waives } };
   const withRequest = (each: Entry): Entry =>
@@ -106,7 +106,7 @@ export const intent = (counter: number, more: Detail = {}) => ({
   lossBoundMs: 1000,
   ...more,
 });
-/** A change of the journal's item `incident`, which also holds the claim. */
+/** A change to the journal's `incident` item, which also contains the claim. */
 export const incident = (
   seconds: number,
   after: Detail,
@@ -128,13 +128,13 @@ export const accepted = (seconds: number, { to = west, ...more }: Detail & { to?
     requestId: 'promotion',
     ...more,
   });
-/** A Region is primary, and takes writes. */
+/** A Region is primary, and accepts writes. */
 export const promoted = (seconds: number, region = west): Entry[] => [
   effect(seconds, 'elasticache:promoted', { region, group, primary: clusterIn(region) }),
   effect(seconds, 'elasticache:writable', { region, group, cluster: clusterIn(region) }),
 ];
 
-/** What `PromoteRegion` does: it reads everything again, writes its intent, and calls. */
+/** The actions of `PromoteRegion`: it rereads everything, records its intent and calls ElastiCache. */
 export const promotes = (seconds: number, { counter = 2, name = 'sessions-1' } = {}): Entry[] => {
   const step = { invocation: `promote-${name}`, input: { GlobalReplicationGroupId: group } };
   const requestId = `promotion-${name}`;
@@ -199,7 +199,7 @@ export const put = (
     value,
     ...(before !== undefined && { before: { value: before, version: 1 } }),
   });
-/** People set the switch of the west. */
+/** An operator sets the automation switch in us-west-2. */
 export const turned = (seconds: number, word: string): Entry =>
   put(seconds, west, word, { parameter: 'switch', by: 'people' });
 
@@ -228,7 +228,7 @@ const recordOf = (action: string, counter: number, region: string): Change[] => 
   [action, 'CNAME', hostOf(region)],
   [action, 'TXT', `"${counter} ${region}"`],
 ];
-/** The DNS record leads to a Region. */
+/** The DNS record points to a Region. */
 export const leads = (seconds: number, counter: number, region: string): Entry[] =>
   batch(seconds, recordOf('UPSERT', counter, region));
 
@@ -238,7 +238,7 @@ export const turns = (from: number, to: number, regions: readonly string[] = [ea
     regions.map((region) => ran(seconds, 'Reconcile', { region, requestId: `turn-${region}-${seconds}` })),
   );
 
-/** The east is primary and published. */
+/** us-east-1 is the primary and is published. */
 export const calm = (): Entry[] => [
   ran(0.5, 'TouchCache-sessions', { region: east }),
   put(1, east, published(1, east)),
@@ -246,7 +246,7 @@ export const calm = (): Entry[] => [
   put(2, west, published(1, east)),
 ];
 
-/** The east is lost at 20 s, the west is promoted at 65 s, and the east follows when it is back at 90 s. */
+/** us-east-1 goes down at 20 s, us-west-2 is promoted at 65 s, and us-east-1 rejoins when it recovers at 90 s. */
 export const failover = (): Entry[] => {
   const claimed = { claim: claim(), epoch: epoch(2) };
   const receives = { by: 'ReceiveAlarm' };

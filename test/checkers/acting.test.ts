@@ -96,7 +96,7 @@ const dryRun = [started(1, { mode: 'dry-run' }), ...step];
 const claims = incident(2.9, { claim: claim() }, { requestId: 'call' });
 const publishes = effect(2.9, 'ssm:PutParameter', { parameter: '/failover/sessions/endpoint', requestId: 'call' });
 const typo = published(2, west, { primary: `x${hostOf(west)}` });
-/** Somebody writes a wrong host, and a function replaces it in the same epoch. */
+/** Someone writes a wrong host, and a function replaces it in the same epoch. */
 const mends = (by: string): Entry[] => [put(2, west, typo, { by }), put(3, west, old, { before: typo })];
 
 refuses([
@@ -143,7 +143,7 @@ refuses([
   ],
   ['N15', 'a publication long after a demotion', [...moved, demoted, put(62, west, old)], 'was not accepting writes'],
   ['N15', 'a copy of nothing', [...moved, copies], 'us-west-2 has not published that value for itself'],
-  ['N15', 'a record that leads to a secondary', [...calm(), ...leads(60, 2, west)], 'was not the actual primary'],
+  ['N15', 'a record that points to a secondary', [...calm(), ...leads(60, 2, west)], 'was not the actual primary'],
   ['N16', 'an older epoch', [put(1, west, published(1, west), { before: old })], 'epoch 1 us-west-2 and replaces 2'],
   [
     'N16',
@@ -225,10 +225,10 @@ accepts([
   ],
   ['N13', 'a canary on every shard', [...failover(), canary(0), canary(1), canary(2)], threeShards],
   ['N14', 'a new epoch of a Region that is ahead of the API', [...promotes(10), writable, adoptsAgain]],
-  ['N14', 'the adoption of a promotion by people', [...byHand(5, west), adopts]],
+  ['N14', 'the adoption of a promotion by operators', [...byHand(5, west), adopts]],
   ['N15', "a copy of the primary's own record", [...moved, put(60, west, old), copies]],
   ['N15', 'a publication that a demotion has just overtaken', [...moved, demoted, put(57, west, old)]],
-  ['N15', 'what people publish', [...calm(), put(60, west, old, { by: 'people' })]],
+  ['N15', 'what operators publish', [...calm(), put(60, west, old, { by: 'people' })]],
   ['N16', 'an edit that is undone', [put(1, west, old), ...mends('people')]],
   ['N16', 'a record that is replaced', leads(1, 3, west)],
   ['N17', 'the record of the epoch', [changesRecord('_failover.sessions.example.internal.')]],

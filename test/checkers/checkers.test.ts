@@ -5,12 +5,12 @@ import type { Entry } from '../../sandbox/history.ts';
 import { at, blackout, calm, cut, east, failover, fault, noOutage, west } from './a-run.ts';
 import { recordOf } from './judged.ts';
 
-test('a correct failover breaks no promise', () => {
+test('a correct failover violates no guarantee', () => {
   expect(checkAll(recordOf(failover())).map(describeViolation)).toEqual([]);
   expect(checkAll(recordOf(calm()))).toEqual([]);
 });
 
-test('each promise has a checker', () => {
+test('each guarantee has a checker', () => {
   const numbers = (letter: string, most: number) => Array.from({ length: most }, (_, n) => `${letter}${n + 1}`);
   const ids = checkers.map(({ id }) => id);
   expect(ids.toSorted()).toEqual([...numbers('N', 32), ...numbers('L', 11)].toSorted());
@@ -65,7 +65,7 @@ test.each<[string, (trueState: TrueState) => boolean, Entry[], boolean]>([
   expect(holds(trueStateAt(recordOf(faults), at(100)))).toBe(expected);
 });
 
-test('the failure of another cluster is no failure of a datastore', () => {
+test('the failure of an unrelated cluster does not count as a datastore failure', () => {
   const record = recordOf([fault(10, 'redis:down', { region: west, cluster: 'catalog-usw2-test' })]);
   expect(serves(trueStateAt(record, at(100)))).toBe(true);
 });

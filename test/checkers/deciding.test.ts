@@ -99,7 +99,7 @@ refuses([
     'us-east-1 was: primaryApi from outside',
     { network: {} },
   ],
-  ['N1', 'what people declined', [...noOutage(), answered(64, 'RequestApproval', { caught: true })], ': nothing'],
+  ['N1', 'what operators declined', [...noOutage(), answered(64, 'RequestApproval', { caught: true })], ': nothing'],
   ['N2', 'data that arrived 15 s ago', blackoutAt(50), 'until 50.0 s; replication must have stopped for 20 s'],
   ['N3', 'an unreadable switch', [decided(63, { automation: 'unreadable' })], 'the automation switch was unreadable'],
   ['N3', 'a refused call as a dead API', [asksPrimary('AccessDenied'), decided(63)], 'had returned AccessDenied'],
@@ -173,7 +173,7 @@ refuses([
 
 accepts([
   ['N1', 'a second confirmation by a client alarm elsewhere', [...noOutage(), cut(20), clientErrors()]],
-  ['N1', 'what people approved', [...noOutage(), answered(64, 'RequestApproval')]],
+  ['N1', 'what operators approved', [...noOutage(), answered(64, 'RequestApproval')]],
   ['N2', 'a link that worked for a moment', [...failover(), fault(40, 'heal', { region: east }), blackout(45)]],
   ['N3', 'an API that did not respond', [asksPrimary('NeverAnswered'), decided(63)]],
   ['N5', 'a witness that was reached by the clock of the Region', [unheard, skew(1000), decided(63)]],
@@ -198,13 +198,13 @@ accepts([
     'a promotion after one that was taken back unpublished',
     [...again(1200).filter(({ name }) => name !== 'ssm:PutParameter'), takenBack],
   ],
-  ['N8', 'a promotion that people acknowledged', [...again(1200), acknowledged]],
+  ['N8', 'a promotion that operators acknowledged', [...again(1200), acknowledged]],
   [
     'N9',
     'a switch that was off until 30 s',
     [turned(10, JSON.stringify({ automation: 'off', until: instant(30) })), ...failover()],
   ],
-  ['N9', 'a run that a person started', [turned(5, 'off'), ...separates('ada')]],
+  ['N9', 'a run that an operator started', [turned(5, 'off'), ...separates('ada')]],
   ['N25', 'a dark primary, the policy, and an approval', [...separated, yes], approvable],
 ]);
 
@@ -215,7 +215,7 @@ test.each(['off', 'observe', 'approve', 'nonsense', '{"automation":"off"}'])(
   },
 );
 
-test('N7 takes a promotion that has its effect in the millisecond of its call for one of a secondary', () => {
+test('N7 treats a promotion that takes effect in the same millisecond as its call as the promotion of a secondary', () => {
   const calledAt = Number(failover().find(({ name }) => name === 'elasticache:promotion-accepted')?.at);
   const isEffect = ({ name }: Entry): boolean => name === 'elasticache:promoted';
   const atOnce = failover()

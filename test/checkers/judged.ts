@@ -38,7 +38,7 @@ export const recordOf = (
   },
 });
 
-/** The violations of one promise, as the checker words them. */
+/** Returns the checker's messages for the violations of one guarantee. */
 export const found = (id: PromiseId, entries: readonly Entry[], given?: Given): string[] => {
   const checker = checkers.find((each) => each.id === id);
   if (!checker) throw new Error(`${id} has no checker`);
@@ -50,14 +50,14 @@ type Case = readonly [id: PromiseId, history: string, entries: readonly Entry[]]
 // The callbacks below take rest parameters, because Jest passes a `done` callback to a function with more parameters
 // than the case has values.
 
-/** Each history breaks its promise once, and the violation says so. */
+/** Tests that each history violates its guarantee exactly once, with the expected message. */
 export const refuses = (cases: readonly (readonly [...Case, says: string, given?: Given])[]): void =>
-  test.each(cases)('%s is broken: %s', (...[id, , entries, says, given]) => {
+  test.each(cases)('%s is violated: %s', (...[id, , entries, says, given]) => {
     expect(found(id, entries, given)).toEqual([expect.stringContaining(says)]);
   });
 
-/** Each history looks like a violation, but is none. */
+/** Tests that each history, although it resembles a violation, is accepted. */
 export const accepts = (cases: readonly (readonly [...Case, given?: Given])[]): void =>
-  test.each(cases)('%s is kept: %s', (...[id, , entries, given]) => {
+  test.each(cases)('%s holds: %s', (...[id, , entries, given]) => {
     expect(found(id, entries, given)).toEqual([]);
   });

@@ -120,7 +120,12 @@ refuses([
     'sessions-2 still holds the lock in us-west-2',
   ],
   ['L4', 'an old parameter', [...quiet, stale], 'us-east-1 publishes epoch 1 us-east-1, not 2 us-west-2'],
-  ['L4', 'a DNS record that leads to the old primary', [...quiet, ...leads(900, 2, east)], `points to ${hostOf(east)}`],
+  [
+    'L4',
+    'a DNS record that points to the old primary',
+    [...quiet, ...leads(900, 2, east)],
+    `points to ${hostOf(east)}`,
+  ],
   [
     'L4',
     'a plain parameter that differs',
@@ -128,7 +133,7 @@ refuses([
     'contains 6380, not 6379',
     { plainParameters: true },
   ],
-  ['L4', 'a page before the new primary took writes', [...lateRoles, page(30), stale], 'unreported differences'],
+  ['L4', 'a page before the new primary accepted writes', [...lateRoles, page(30), stale], 'unreported differences'],
   ['L4', 'an old page', [...quiet, stale, page(950)], 'unreported differences', { endedAt: at(950 + 75 * 60 + 1) }],
   ['L5', 'a turn that reads more than others', [...turn('a', 11), ...turn('b', 24)], 'the limits are 99 and 23'],
   [
@@ -139,7 +144,7 @@ refuses([
   ],
   ['L5', 'endless retries', [...turn('a', 11), ...turn('b', 200, 'ThrottlingException')], 'made 200 calls'],
   ['L6', 'a long wait for one call', [gaveUp(20_000)], 'waited 20000 ms for elasticache:DescribeReplicationGroups'],
-  ['L6', 'a long step while a Region is dark', assesses(30_000), 'while us-east-1 was unreachable'],
+  ['L6', 'a long step while a Region is unreachable', assesses(30_000), 'while us-east-1 was unreachable'],
   ['L7', 'a run that does not report the old DNS record', asIfWell, 'its run was not reported as degraded'],
   ['L7', 'a run that fails', closes('RecordBusy'), 'its run failed as a result: RecordBusy'],
   ['L8', 'an outage without a page for 83 minutes', unserved, 'no run or page for 83 minutes from 20.0 s', { endedAt }],
@@ -151,7 +156,7 @@ refuses([
     { endedAt },
   ],
   ['L10', 'a name that stays with the lost Region', withoutRoute53, 'at 308.0 s its DNS name did not resolve there'],
-  ['L9', 'a promotion by people that is ignored', byHand, 'at the end it publishes us-east-1, and no page was sent'],
+  ['L9', 'a promotion by operators that is ignored', byHand, 'at the end it publishes us-east-1, and no page was sent'],
 ]);
 
 accepts([
@@ -163,7 +168,7 @@ accepts([
     'an alarm that was on already',
     [alarm(0.5, 'failover-executions-failed'), { ...ownAlarm, at: at(0.5) }, ...mute],
   ],
-  ['L2', 'a page that SNS refused', [...failed, ...refusedPage]],
+  ['L2', 'a page that SNS rejected', [...failed, ...refusedPage]],
   ['L2', 'a failed dry run, which gdf shows', [started(1, { name: dryRun }), ended(5, 'SyntaxError', dryRun)]],
   ['L3', 'a crash after which everything agrees', [...quiet, crash]],
   ['L4', 'a page that names the difference', [...quiet, stale, page(1000)]],
@@ -187,5 +192,5 @@ accepts([
   ['L8', 'a page and a run during the outage', [...unserved, page(600), started(4000)], { endedAt }],
   ['L10', 'a flag that is seen', [...withoutRoute53, flagSeen]],
   ['L10', 'S3 that fails the checkers', [...withoutRoute53, fault(10, 's3:unserved', { region: west })]],
-  ['L9', 'a promotion by people that is adopted', [...byHand, put(120, west, published(2, west))]],
+  ['L9', 'a promotion by operators that is adopted', [...byHand, put(120, west, published(2, west))]],
 ]);

@@ -24,7 +24,7 @@ import {
 } from './a-run.ts';
 import { accepts, refuses } from './judged.ts';
 
-/** N7 and N29: the loss of a promotion is within the limit of the policy, and within what people were told. */
+/** N7 and N29: the loss from a promotion is within the policy's limit and within what was reported to operators. */
 const wrote = (seconds: number, more: Partial<AcknowledgedWrite> = {}): AcknowledgedWrite => ({
   datastore: 'sessions',
   at: at(seconds),
@@ -36,7 +36,7 @@ const wrote = (seconds: number, more: Partial<AcknowledgedWrite> = {}): Acknowle
 const lost = (seconds: number, more: Partial<AcknowledgedWrite> = {}): AcknowledgedWrite =>
   wrote(seconds, { kept: false, ...more });
 
-/** The failover, whose output has this recovery point. */
+/** The failover, with this recovery point in its output. */
 const closed = (recoveryPoint: string): Entry[] => [
   ...without(({ name }) => name === 'SUCCEEDED'),
   ended(70, { outcome: 'lossy', recoveryPoint }),
@@ -70,7 +70,7 @@ const waived = (entries: Entry[]): Entry[] => approved(entries, ['LossAboveLimit
 const byAda = waived(late('down', { by: 'ada' }));
 const toldInTheEnd = (rpoBoundMs: number): Entry[] => waived(late('down', { by: 'ada', outcome: { rpoBoundMs } }));
 
-/** Writes of 300 s are lost. */
+/** 300 s of writes are lost. */
 const lostAll = Array.from({ length: 11 }, (_, index) => lost(10 + 30 * index));
 
 const despiteUnfit = late('down', { by: 'ada', override: ['TargetUnfit'] });

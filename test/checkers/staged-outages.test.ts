@@ -2,7 +2,7 @@ import type { Entry } from '../../sandbox/history.ts';
 import { at, east, ended, entry, failover, fault, instant, west } from './a-run.ts';
 import { accepts, refuses } from './judged.ts';
 
-/** N30: the pauses of a game day with an outage, and its verdict. */
+/** N30: the write pauses in a game day with an outage, and its verdict. */
 const paused = (region: string, [from, until]: readonly [number, number], more = {}): Entry => {
   const [cluster, role] = region === east ? ['sessions-use1', 'master'] : ['sessions-usw2', 'slave'];
   return entry(from, 'effect', 'redis:Paused', { region, cluster, role, shard: 0, until: at(until), ...more });

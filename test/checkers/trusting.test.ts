@@ -107,13 +107,13 @@ refuses([
 accepts([
   ['N28', 'a function is sent to the cluster of another Region', sentTo(hostOf(east))],
   ['N21', 'an alarm that was read back', starts('sessions')],
-  ['N22', 'a hostile name in a message to people', [...failover(), tells], { hostile }],
-  ['N23', 'what people publish', [put(1, west, published(2, west, evil), { by: 'people' })]],
+  ['N22', 'a hostile name in a message to operators', [...failover(), tells], { hostile }],
+  ['N23', 'what operators publish', [put(1, west, published(2, west, evil), { by: 'people' })]],
   ['N23', 'a URL with a real host', [put(1, west, `rediss://${hostOf(east)}:6379`, { parameter: 'url' })]],
   ['N23', 'a plain parameter with a real host', [put(1, west, hostOf(east), { parameter: 'primary' })]],
   ['N24', 'the task token in the page that asks', [asks]],
   ['N27', 'a restore of a whole backup', [completes, restores]],
   ['N27', 'a whole backup in a folder', [completes, restoresServerless('catalog-1/part.rdb')]],
   ['N27', 'a whole backup without a number', [completes, restoresServerless('catalog-1.rdb')]],
-  ['N27', 'a doubtful backup that people named', [completes, doubts, started(8, { backup: 'catalog-1' }), restores]],
+  ['N27', 'a doubtful backup that operators named', [completes, doubts, started(8, { backup: 'catalog-1' }), restores]],
 ]);

@@ -19,7 +19,7 @@ import {
 export const [east, west] = ['us-east-1', 'us-west-2'];
 const regions = [east, west];
 
-/** An act in a minute. */
+/** An act that happens in the given minute. */
 export const event = (at: number, act: string, region = east): Event => ({
   at: at * minute,
   what: act,
@@ -31,7 +31,7 @@ export const fault: Event = { ...event(0, '@ is dark'), until: 20 * minute };
 
 export type Told = Partial<Story> & { readonly down?: Group };
 
-/** Half an hour in which clients write to us-east-1. The group `down` cannot from minute 5 to minute 20. */
+/** Half an hour in which clients write to us-east-1. The group `down` cannot write from minute 5 to minute 20. */
 export const story = ({ down, ...more }: Told): Story => {
   const isDown = (at: number) => down !== undefined && at >= 5 * minute && at < 20 * minute;
   return {
@@ -73,7 +73,7 @@ const made = (kind: PageKind, more: Partial<Page>): Page => ({
   ...more,
 });
 
-/** A page of us-west-2 in a minute. */
+/** A page that us-west-2 sends in the given minute. */
 export const page = (at: number, kind: PageKind, more: Partial<Page> = {}, lossMs = 0): SeenPage => {
   const sent = made(kind, more);
   const { subject, body } = messageOf(sent);
@@ -117,7 +117,7 @@ export const ran = (
   ...more,
 });
 
-/** The snapshots differ from minute 5 to another. */
+/** Overrides the snapshots from minute 5 to the given minute. */
 export const until = (to: number, change: Partial<Snapshot>): Told => ({
   looks: story({}).looks.map((look) =>
     look.at >= 5 * minute && look.at <= to * minute ? { ...look, ...change } : look,

@@ -3,29 +3,29 @@ import type { Stage } from '../stage/stage.ts';
 import type { AllCaches } from './all-caches.ts';
 import type { Command, SeenPage } from './story.ts';
 
-/** What an act can use besides the stage. */
+/** The tools that an act can use in addition to the stage. */
 export interface Means {
-  /** Runs a command of gdf as a person would. The story keeps what the person reads. */
+  /** Runs a gdf command as an operator would, and records its output in the story. */
   readonly gdf: (line: string) => Promise<Command>;
-  /** Begins a restore on purpose, and takes the further steps that gdf names. */
+  /** Starts a planned restore, and performs the follow-up steps that gdf prints. */
   readonly carryOut: (line: string) => void;
   readonly allCaches: Pick<AllCaches, 'run' | 'interruptNext'>;
-  /** Notes that an act has struck, so that no run can work until the returned function is called. */
+  /** Records that an act has taken effect, so that no run is expected to work until the returned function is called. */
   readonly hinder: (what: string) => () => void;
   /** The pages so far. */
   readonly pages: readonly SeenPage[];
-  /** The state of Route 53's control plane while no act changes it. */
+  /** The default state of the Route 53 control plane, which applies unless an act changes it. */
   readonly route53: 'up' | 'shares-fate';
 }
 
-/** Something that can happen in a sequence. In its name, `@` stands for a Region. */
+/** An action or fault that a sequence can include. In its name, `@` stands for a Region. */
 export interface Act {
   readonly name: string;
   /** The relative probability of being drawn. */
   readonly weight: number;
   /**
-   * `fault`: a failure. `person`: a well-meant action, which may be wrong. `record`: a person changes the DNS record by
-   * hand. `routine`: what people do in any week, and what must wake nobody.
+   * `fault`: a failure. `person`: a well-intentioned operator action, which may be a mistake. `record`: an operator
+   * changes the DNS record manually. `routine`: an everyday operation, which must not open an incident.
    */
   readonly by: 'fault' | 'person' | 'record' | 'routine';
   /** While it lasts, no run can be expected to work: see "What a failover needs" in docs/safety.md. */
@@ -44,25 +44,28 @@ export const fault = actBy('fault');
 export const person = actBy('person');
 export const routine = actBy('routine');
 
-/** A command of gdf for the stage's datastore or cache. Nobody waits for its end. */
+/** Runs a gdf command for the stage's datastore or cache, without waiting for it to finish. */
 export const typed =
   (command: string, options = ''): Act['begin'] =>
   ({ datastore }, region, { gdf }) =>
     void gdf(`gdf ${command} ${datastore} ${options.replace('@', region)}`.trim());
 
-/** Puts the cache's present password into a Region's secret. A cache with a user group needs the user's name too. */
+/** Stores the cache's current password in a Region's secret. A cache with a user group also needs the user name. */
 export const storeLogin = ({ config, datastore, people, caches }: Stage, region: string): void => {
   const user = config.backups?.[datastore]?.restore[region]?.userGroups && { username: 'failover' };
   people.putSecret(region, JSON.stringify({ ...user, password: caches.password }));
 };
 
-/** A service of AWS fails in one Region. */
+/** An AWS service fails in one Region. */
 export const outageOf = (service: CallSite['service'], name: string): Act => ({
   ...fault(1, `${name} of @ fails`, ({ faults }, region) => faults.add({ service, region }, { kind: '500-before' })),
   hinders: true,
 });
 
-/** A cache under `backups` has a cluster in a Region only at times. The model refuses to strike one that is absent. */
+/**
+ * A cache under `backups` does not always have a cluster in a Region, and the model rejects faults for a missing
+ * cluster.
+ */
 export const unlessDeleted = (strike: () => void): void => {
   try {
     strike();

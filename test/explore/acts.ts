@@ -20,7 +20,7 @@ export const moments = {
   'a page came': ({ kind, detail }: Entry) => kind === 'page' && !isOfCloudWatch(String(detail?.subject)),
 } as const;
 
-/** Only a game day with an outage, or an act on an ECS service, waits for one of the others. */
+/** Only a game day with an outage or an act on an ECS service waits for one of the additional events. */
 export const allMoments = {
   ...moments,
   'the secondary was paused': ({ name, detail }: Entry) => name === 'redis:Paused' && detail?.role === 'slave',
@@ -40,7 +40,7 @@ const cutOff =
 
 const promotionCall = { service: 'elasticache', operation: 'FailoverGlobalReplicationGroup' } as const;
 
-/** How ElastiCache may treat promotions: cases that AWS does not document, or that happen only sometimes. */
+/** Variations in how ElastiCache handles promotions, which are undocumented or happen only occasionally. */
 const promotionsDiffer: readonly Act[] = [
   fault(1, 'promotions are refused while the primary is dark', ({ elasticache: { behaviour } }) => {
     behaviour.failoverWhilePrimaryDark = 'refused';
@@ -78,7 +78,7 @@ const promotionsDiffer: readonly Act[] = [
   ),
 ].map((act) => ({ ...act, hinders: true }));
 
-/** Overrides the guards that hold a promotion while the primary is healthy. */
+/** Overrides the guards that block a promotion while the primary is healthy. */
 const rehearsal = {
   override: ['DataStillArriving', 'TooFewConfirmations', 'NotPersistent'],
   reason: 'rehearsal',
@@ -148,7 +148,7 @@ const storedValues: readonly Act[] = [
   }),
 ];
 
-/** What may fail for a datastore, and for a cache under `backups`. */
+/** The faults that apply both to a datastore and to a cache under `backups`. */
 export const outages: readonly Act[] = [
   fault(6, '@ is dark', ({ network }, region) => {
     network.blackout(region);
@@ -178,7 +178,7 @@ export const outages: readonly Act[] = [
   outageOf('elasticache', 'ElastiCache'),
 ];
 
-/** What may happen to a datastore within minutes. */
+/** The short-term acts for a datastore. */
 export const acts: readonly Act[] = [
   ...promotionsDiffer,
   ...outages,
@@ -242,7 +242,9 @@ export const route53Down = fault(2, "Route 53's control plane is down", ({ netwo
   return () => network.route53(route53);
 });
 
-/** What may happen besides with `dns.takeover`. Route 53's control plane then shares the fate of us-east-1, too. */
+/**
+ * The additional acts for `dns.takeover`. With that setting, the Route 53 control plane also goes down with us-east-1.
+ */
 export const takeoverActs: readonly Act[] = [
   { ...route53Down, weight: 8 },
   fault(6, 'us-east-1 is dark', ({ network, primary }) => {

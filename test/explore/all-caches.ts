@@ -13,12 +13,12 @@ import { lookEveryMs, MINUTE_MS, type SeenPage, type Story, type Task } from './
 
 const INTERRUPTED = 130;
 
-/** The person on call for all backed-up caches together. Each cache's story gets its share of what gdf answers. */
+/** The on-call engineer for all backed-up caches. Each cache's story gets its own part of gdf's output. */
 export class AllCaches {
   readonly #stage: Stage;
   readonly #gdf: Gdf;
   readonly #stories: readonly Story[];
-  /** The restores under way, by the time of the page that offered them. */
+  /** The restores in progress, by the time of the page that offered them. */
   readonly #following = new Map<number, Promise<Ran>>();
   #ctrlC: CtrlC | undefined;
 
@@ -32,7 +32,10 @@ export class AllCaches {
     this.#ctrlC = ctrlC;
   }
 
-  /** Runs `gdf status` without a name. Beside datastores, only `--caches` lets the caches decide its exit status. */
+  /**
+   * Runs `gdf status` without a name. If there are also datastores, the caches affect its exit status only with
+   * `--caches`.
+   */
   async lookAtStatus(): Promise<void> {
     const { config, now } = this.#stage;
     const line = Object.keys(config.datastores).length > 0 ? 'gdf status --caches' : 'gdf status';
@@ -42,7 +45,10 @@ export class AllCaches {
       commands.push({ ...shareOf(ran, { name, config, endedAt: now() }), line, at });
   }
 
-  /** Runs a restore of several caches that no page has offered. If gdf finds unfinished moves, people finish them as it says. */
+  /**
+   * Runs a multi-cache restore that no page offered. If gdf finds unfinished moves, the operator finishes them as
+   * instructed.
+   */
   async run(line: string): Promise<void> {
     const cutover = restoresIn(told(await this.#restore(line))).find((each) => each.includes('--existing'));
     if (!cutover || !line.includes('--fresh')) return;
@@ -50,7 +56,10 @@ export class AllCaches {
     await this.#restore(cutover);
   }
 
-  /** A cache's reader that leaves grouped pages to this person. Each listed cache has such a page, but its command runs once. */
+  /**
+   * A reader for one cache that delegates grouped pages to this engineer. Every listed cache receives the page, but its
+   * command runs only once.
+   */
   readerFor(story: Story, own: Reader): Reader {
     const tryAll: Reader['tryAll'] = async (page) => {
       const [first] = listedIn(page) ?? [];
@@ -62,7 +71,8 @@ export class AllCaches {
       if (onCall === 'declines' || (onCall === 'follows' && !isDown(story))) return false;
       if ((await this.#follow(page))?.status === INTERRUPTED) return true;
       await this.#stage.advance(2 * lookEveryMs);
-      // For a cache that is still down, people look up its own page, unless a later one has replaced it.
+      // For a cache that is still down, the operator looks up its individual page, unless a later page has superseded
+      // it.
       const last = story.pages.findLast((each) => !listedIn(each) && offersToGdf(each).length > 0);
       return !isDown(story) || (last !== undefined && isQuietAlarm(last) === true && own.follow(last, 'follows'));
     };
@@ -92,7 +102,7 @@ export class AllCaches {
     return this.#following.get(page.at);
   }
 
-  /** Returns the answer to the last attempt. */
+  /** Returns the output of the last attempt. */
   async #restore(line: string, page?: SeenPage): Promise<Ran> {
     const stage = this.#stage;
     const { isDue, againAfterMs } = { ...this.#ctrlC };
@@ -120,8 +130,8 @@ interface Typed {
 }
 
 /**
- * Records a restore of several caches as if it were a command for one. It lasts until the cache's run has ended, even
- * after Ctrl-C, and has succeeded if that run has moved the clients.
+ * Records a multi-cache restore as if it were a command for one cache. It lasts until that cache's run has ended, even
+ * after Ctrl-C, and counts as successful if the run moved the clients.
  */
 const keepShare = async (
   { stage, story }: Pick<Recording, 'stage' | 'story'>,
@@ -137,7 +147,7 @@ const keepShare = async (
   const ran = await answer;
   task.until = stage.now();
   const share = shareOf(ran, { name, config: stage.config, endedAt: task.until });
-  // Any other run was started by somebody else.
+  // Any other run was started by someone else.
   const later = hasPlannedRow(share) ? restores().length : earlier;
   const own = () => restores().slice(earlier, later);
   while (own().some(({ status }) => status === 'RUNNING')) await stage.advance(lookEveryMs);

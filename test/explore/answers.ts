@@ -3,7 +3,7 @@ import { oneOf } from '../simulation/dice.ts';
 import type { SimulatedWorld } from '../simulation/world.ts';
 import type { Serverless } from './story.ts';
 
-/** What AWS does with a serverless cache where no source says. One story has one set of answers from its start on. */
+/** Assumptions about undocumented AWS behaviour for serverless caches. A story uses one set throughout. */
 export type Answers = Partial<
   Pick<
     Behaviour,
@@ -13,7 +13,9 @@ export type Answers = Partial<
 
 const times = <Value>(count: number, value: Value): Value[] => Array(count).fill(value);
 
-/** In most stories a restore can work, because only those reach a proof and what it allows. */
+/**
+ * A restore can succeed in most stories, because only those stories reach a proof and the operations that depend on it.
+ */
 export const answersOf = (dice: () => number): Answers => ({
   serverlessExport: oneOf(
     [...times(4, 'folder' as const), ...times(4, 'several' as const), 'flat', 'bare', 'unexpected'],
@@ -29,7 +31,7 @@ export const giveAnswers = ({ services }: SimulatedWorld, answers: Answers = {})
   Object.assign(services.elasticache.behaviour, answers);
 };
 
-/** What follows from the answers for backups and restores. */
+/** Derives what backups and restores can do under these assumptions. */
 export const abilitiesOf = (answers: Answers = {}): Serverless => {
   const { serverlessExport: layout, serverlessFromS3: loading } = { ...usualBehaviour, ...answers };
   const isLoaded = loading === 'loads' || (loading === 'first-file' && layout !== 'several');

@@ -13,6 +13,6 @@ test.each<[string, Entry[], boolean]>([
   ['another cluster has died', [befalls('redis:killed', 'old')], false],
   ['its nodes are back', [befalls('redis:killed'), befalls('redis:restarted')], false],
   ['a restore has reused its id', [befalls('elasticache:cluster-deleted'), befalls('elasticache:created')], false],
-])('only a cluster without its data hides what a move has lost: %s', (_, entries, expected) => {
+])('only a wiped cluster hides which writes a cutover lost: %s', (_, entries, expected) => {
   expect(isWiped(entries, 'new')).toBe(expected);
 });

@@ -4,17 +4,19 @@ import type { Entry } from '../../sandbox/history.ts';
 import type { Site } from '../stage/clusters.ts';
 import type { Stage } from '../stage/stage.ts';
 
-/** What is backed up begins with this many keys that never expire. A backup carries their fate to the restored cluster. */
+/**
+ * A backed-up cache starts with this many keys that never expire. A backup carries their state to the restored cluster.
+ */
 const ITEMS = 300;
 
-/** What a cluster holds of these keys. */
+/** The state of these keys in a cluster. */
 export interface Contents {
   readonly isWhole: boolean;
-  /** The value that a bad deployment wrote. Each one writes another. */
+  /** The value that a bad deployment wrote. Each deployment writes a different one. */
   readonly corruption: string | undefined;
 }
 
-/** Enough of the keys to lie in every shard. */
+/** A sample of the keys, large enough to cover every shard. */
 const sample: readonly string[] = Array.from({ length: 20 }, (_, index) => `item:${index}`);
 
 export const fill = ({ caches }: Stage, region: string): void => caches.store(region, ITEMS, { prefix: 'item' });
@@ -27,7 +29,7 @@ export const contentsOf = ({ caches, see }: Stage, site: Site): Contents => ({
   corruption: caches.get(site, 'price'),
 });
 
-/** The sandbox's default, for a cluster that names none. */
+/** The sandbox's default, for a cluster that does not specify an engine. */
 const firstEngine: Engine = { engine: 'valkey', engineVersion: '8.0.1' };
 
 /** Undefined if there is no such cluster. */
@@ -42,8 +44,9 @@ export const engineOf = ({ elasticache }: Stage, cluster: ClusterRef | undefined
 };
 
 /**
- * Whether a cluster is deleted, or has nodes whose process has ended. Only then is its data gone. The simulation still
- * shows the data of a cluster that hangs, is full, refuses the login or lies in a lost Region.
+ * Whether a cluster is deleted or has nodes whose process has ended, which are the only ways to lose its data. The
+ * simulation can still read the data of a cluster that hangs, is full, rejects the credentials or is in a failed
+ * Region.
  */
 export const isWiped = (entries: readonly Entry[], cluster: string): boolean => {
   const wipes = ['redis:killed', 'elasticache:cluster-deleted'];

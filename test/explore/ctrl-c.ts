@@ -2,7 +2,7 @@ import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import { moments } from './acts.ts';
 
-/** Somebody interrupts a command that restores several caches. */
+/** Someone interrupts a command that restores several caches. */
 export interface CtrlC {
   readonly isDue: (entry: Entry) => boolean;
   /** The command is typed again after this time. Default: never. */

@@ -3,18 +3,18 @@ import { type Act, fault, person, routine, typed } from './act.ts';
 import { corrupt, goodBackup } from './contents.ts';
 import { MINUTE_MS } from './story.ts';
 
-/** What happens to the data of a backed-up cache, and what people then do. */
+/** Acts that affect a backed-up cache's data, and the operator's responses. */
 
 const ifServing =
   (begin: Act['begin']): Act['begin'] =>
   (stage, region, means) =>
     stage.see.serves(region) ? begin(stage, region, means) : undefined;
 
-/** Nobody waits for it, as for a backup on schedule. Only the Region that has the clients makes one. */
+/** Runs in the background, like a scheduled backup. Only the Region that has the clients creates a backup. */
 const backUp: Act['begin'] = ({ people, datastore: cache }, region) =>
   people.start(region, { datastore: undefined, cache }, { workflow: names.backup });
 
-/** These fit the copy of a datastore too. */
+/** These acts also apply to the copy of a datastore. */
 export const dataActs: readonly Act[] = [
   routine(2, 'a backup is due in @', backUp),
   routine(
@@ -41,7 +41,7 @@ export const dataActs: readonly Act[] = [
   ),
 ];
 
-/** A copy of a datastore has no clients that could get an empty cache, and its engine is that of the datastore. */
+/** The copy of a datastore has no clients that could get an empty cache, and it uses the datastore's engine. */
 export const contentActs: readonly Act[] = [
   routine(
     1,

@@ -16,7 +16,7 @@ const rollback = 'people roll back in @';
 export const restoreTest: readonly Step[] = [at(0, 'people test a restore')];
 
 const corrupted = [at(0, 'a deployment corrupts values in @'), at(1, backup)];
-/** The cache fills again, so the size of the next backup shows no loss. */
+/** The cache refills, so the size of the next backup does not reveal the loss. */
 const refilled = [at(5, 'the application stores other keys in @'), at(6, backup)];
 const flushed = [at(0, 'the application flushes the cache of @'), ...refilled];
 const expiry = [
@@ -29,7 +29,7 @@ const [dies, dark] = ['the cache of @ is down', '@ is dark'];
 const empty = 'people restore the cache without data';
 const upgrade = at(0, 'the engine of @ is upgraded');
 
-/** What happens to the data of a cache. Each needs several steps in order, which chance seldom brings together. */
+/** Plots that affect a cache's data. Each needs several steps in order, which random draws rarely produce. */
 export const cachePlots = {
   expiry,
   flushed,
@@ -60,7 +60,7 @@ const across = 'people move the clients to the other cluster of @';
 const back = `${across}, whatever it holds`;
 const tidy = 'people delete the cluster that gdf or a page calls left over';
 
-/** What people do with spares. */
+/** Operator actions that use spares. */
 export const sparePlots = {
   lookedFirst: [...corrupted, at(6, beside), at(15, across), at(22, tidy)],
   neverMoved: [...corrupted, at(6, beside), at(15, tidy)],
@@ -78,7 +78,7 @@ export const sparePlots = {
   bothTaken: [at(0, dies), at(18, dies)],
 } as const satisfies Record<string, readonly Step[]>;
 
-/** The first move of a serverless cache must be refused. */
+/** The first move of a serverless cache must be rejected. */
 export const provenAndMoved: readonly Step[] = [
   at(0, move),
   at(2, 'people test a restore'),
@@ -86,7 +86,10 @@ export const provenAndMoved: readonly Step[] = [
   at(22, 'the application stores many keys in @ that expire in ten minutes'),
 ];
 
-/** The restores that an interruption may meet. It waits from a minute on, so it can pass over the first of two runs. */
+/**
+ * The restores that can be interrupted. An interruption is armed after a minute or more, so it can skip the first of
+ * two runs.
+ */
 export const interruptedPlots: readonly { readonly minute: number; readonly steps: readonly Step[] }[] = [
   { minute: 0, steps: [at(0, dies)] },
   { minute: 0, steps: [at(0, '@ is dark')] },
@@ -95,14 +98,17 @@ export const interruptedPlots: readonly { readonly minute: number; readonly step
   { minute: 0, steps: cachePlots.diesAndIsEmptied },
 ];
 
-/** The same with spares: a move to the restored cluster, and a restore under an id that clients have used. */
+/**
+ * The equivalent plots with spares: a move to the restored cluster, and a restore under an id that clients have used
+ * before.
+ */
 export const interruptedSparePlots: typeof interruptedPlots = [
   ...interruptedPlots,
   { minute: 14, steps: sparePlots.lookedFirst.slice(0, -1) },
   { minute: 16, steps: sparePlots.diesTwice },
 ];
 
-/** What happens to the data of a backed-up datastore. */
+/** Plots that affect a backed-up datastore's data. */
 export const copyPlots = {
   expiry,
   flushed: [...flushed, at(11, restore)],

@@ -4,13 +4,13 @@ import { endpointActs } from './parameter-acts.ts';
 /** An event: what happened, and who caused it. */
 export interface Event {
   readonly at: number;
-  /** For the printed course of a story. Rules ask `isA`. */
+  /** Used only in the printed timeline of a story. Rules use `isA`. */
   readonly what: { readonly toString: () => string };
   /** The name of the act, and the Region that `@` stands for. */
   readonly act?: string;
   readonly region?: string;
   readonly by: Act['by'] | 'reader' | 'nobody';
-  /** AWS refused the act, or gave no answer. */
+  /** AWS rejected the act or did not respond. */
   readonly isInVain?: boolean;
   /** When a lasting fault ended. Infinity while it lasts. */
   until?: number;
@@ -36,7 +36,7 @@ const keyRaised = ['the key gets a high epoch of @', 'the key gets a far epoch o
 const keyReplaced = ['the key in @ is evicted', 'the key in @ gets nonsense', 'the key in @ comes back from a backup'];
 const promotionsHang = 'promotions hang while the primary is dark';
 
-/** The acts that the rules tell apart, by the names that sequences use. A test checks that each exists. */
+/** The acts that the rules distinguish, by the names used in sequences. A test checks that each exists. */
 export const actsByCode = {
   dark,
   cacheLost: [...dark, 'the cache of @ is down', 'the cache of @ hangs'],
@@ -89,7 +89,7 @@ export const actsByCode = {
   inConsole,
   promotedByHand: ['@ is promoted in the console'],
   separatedByHand: ['@ is separated in the console'],
-  /** People take the place of an automatic run. */
+  /** An operator acts in place of an automatic run. */
   takenOver: [
     ...inConsole,
     'a run is started in @',

@@ -27,7 +27,10 @@ const stuckRestart: Sequence = {
   steps: [step('new tasks in @ fail'), step('people switch over to @')],
 };
 
-/** After a switchover, the service beside the new primary has no tasks, and the other one cannot reach it. */
+/**
+ * After a switchover, the service in the new primary Region has no tasks, and the other service cannot reach the
+ * primary.
+ */
 const unpeered: Sequence = {
   ...stuckRestart,
   lastsMinutes: 10,
@@ -44,7 +47,7 @@ const reverted: Sequence = {
   steps: [step('people switch over to @'), step('the task definition in @ is reverted to the old host', 480)],
 };
 
-/** People want to move a serverless cache, and may only after a test. In the end, most of its keys expire. */
+/** An operator wants to move a serverless cache, which is allowed only after a test. Most of its keys then expire. */
 const provenFirst: Sequence = {
   automation: 'approve',
   answers: { serverlessExport: 'several' },
@@ -53,7 +56,7 @@ const provenFirst: Sequence = {
   steps: provenAndMoved,
 };
 
-/** The Region of three caches is lost. People restore them in two attempts, and later bring them home. */
+/** A Region with three caches goes down. An operator restores them in two attempts and later fails them back. */
 const lostRegion: Sequence = {
   automation: 'approve',
   fewerWakes: 'grouped',
@@ -83,14 +86,14 @@ const two = { shape: 'two', profile: 'economy' } as const;
 
 const played = new Map<Sequence, ReturnType<typeof judged>>();
 
-/** Plays each sequence only once, because the test of the readings needs the same stories. */
+/** Runs each sequence only once, because the readings test needs the same stories. */
 const judgedOnce = (sequence: Sequence, world: World): ReturnType<typeof judged> => {
   const result = played.get(sequence) ?? judged(sequence, world);
   played.set(sequence, result);
   return result;
 };
 
-test.each(corrected)('corrected: $fault', async ({ sequence, world }) => {
+test.each(corrected)('regression: $fault', async ({ sequence, world }) => {
   expect((await judgedOnce(sequence, world)).findings).toEqual([]);
 });
 
@@ -100,7 +103,7 @@ test.each([
   ['a reverted task definition', reverted, two, 'us-west-2'],
   ['a missing path', unpeered, unconnected, 'us-east-1'],
 ])(
-  'people are woken for %s, and the service follows once they have repaired it',
+  'an incident opens for %s, and the service picks up the new endpoint once it is repaired',
   async (_, sequence, world, region) => {
     const { findings, stories } = await judgedOnce(sequence, world);
     expect(findings).toEqual([]);
@@ -116,7 +119,7 @@ test('a planned move of a serverless cache starts only once a test has proven it
   expect(moves?.map(({ status }) => status)).toEqual([1, 0]);
 });
 
-test('people restore the caches of a lost Region despite Ctrl-C, and move all home but the unproven one', async () => {
+test('the caches of a failed Region are restored despite Ctrl-C, and all but the unproven one are failed back', async () => {
   const { findings, stories } = await judgedOnce(lostRegion, caches);
   expect(findings).toEqual([]);
   const restores = stories[0]?.commands.filter(({ line }) => line.startsWith('gdf restore'));
@@ -129,14 +132,14 @@ test('people restore the caches of a lost Region despite Ctrl-C, and move all ho
   expect(stories.map(({ looks }) => looks.at(-1)?.writer)).toEqual(['us-east-1', 'us-east-1', 'us-west-2']);
 }, 300_000);
 
-test('a dead cache comes back with its new engine, and with no more keys than people were told', async () => {
+test('a dead cache is restored with its new engine, and with no more keys than were reported', async () => {
   const { findings, limited, stories } = await judgedOnce(expiredAndUpgraded, spares);
   expect([findings, limited]).toEqual([[], []]);
   expect(stories[0]?.restored).toMatchObject([{ isWhole: true, runs: { engineVersion: expect.stringMatching(/^9/) } }]);
 });
 
-// If it is the only test that runs, it plays all stories itself.
-test('each reading matches something that the product says', async () => {
+// When run alone, this test simulates all the stories itself.
+test('each reading matches some real product output', async () => {
   const real = [...allPages.map(([, page]) => page), ...rarePages].map((page) =>
     told({ page: composed(page), text: messageOf(page).body }),
   );
@@ -154,7 +157,7 @@ test('each reading matches something that the product says', async () => {
   expect(blindOn([...real, ...real.flatMap(offersIn)])).toEqual([]);
 }, 900_000);
 
-test('people roll back as gdf tells them, and the next restore keeps that data', async () => {
+test('an operator rolls back as gdf instructs, and the next restore keeps that data', async () => {
   const sequence = {
     automation: 'approve',
     steps: cachePlots.lostAfterRollback,
@@ -168,7 +171,7 @@ test('people roll back as gdf tells them, and the next restore keeps that data',
   );
 });
 
-test('people roll back beside the live cluster, and move the clients there and back', async () => {
+test('an operator rolls back alongside the active cluster, and moves the clients there and back', async () => {
   const sequence = { automation: 'approve', steps: sparePlots.andBack, lastsMinutes: 6, onCall: 'follows' } as const;
   const { findings, stories } = await judged(sequence, { shape: 'spares', profile: 'economy' });
   expect(findings).toEqual([]);
@@ -184,7 +187,7 @@ test.each([
   ['default', 1],
   ['cache', 2],
   ['cache-both-ways', 3],
-] as const)('a random story in the shape %s ends well', async (shape, seed) => {
+] as const)('a random story in the shape %s has no findings', async (shape, seed) => {
   const world = { shape, profile: 'economy' } as const;
   expect((await judged(sequenceOf(seed, configIn(world)), world)).findings).toEqual([]);
 });

@@ -11,7 +11,7 @@ import { clockOf, type Finding, type Story } from './story.ts';
 interface Found extends Finding {
   readonly world: World;
   readonly sequence: Sequence;
-  /** What happened, one line per event. */
+  /** The timeline, with one line per event. */
   readonly course: readonly string[];
 }
 
@@ -22,7 +22,7 @@ interface Judged {
   readonly stories: readonly Story[];
 }
 
-/** Plays a sequence and returns its findings. A sequence that cannot be played to its end is a finding too. */
+/** Runs a sequence and returns its findings. A sequence that cannot be completed is also a finding. */
 export const judged = async (sequence: Sequence, world: World): Promise<Judged> => {
   try {
     return judge(await play(sequence, world));
@@ -31,11 +31,11 @@ export const judged = async (sequence: Sequence, world: World): Promise<Judged> 
   }
 };
 
-/** Holds each story to the rules of the search, and the whole run to the promises. */
+/** Checks each story against the search's rules, and the whole run against the guarantees. */
 export const judge = ({ stories, runRecord }: Played): Judged => {
   const all = [
     ...stories.flatMap((story) => findingsIn(story).map((finding) => ({ finding, limit: limitOf(story, finding) }))),
-    // A violation belongs to no single story, so any of them may show the facts of a limit.
+    // A violation does not belong to a single story, so any story may match a limit.
     ...brokenPromises(runRecord).map((finding) => ({
       finding,
       limit: stories.map((story) => limitOf(story, finding)).find(Boolean),
@@ -48,18 +48,18 @@ export const judge = ({ stories, runRecord }: Played): Judged => {
   };
 };
 
-/** What the search learns from one seed. */
+/** The result of exploring one seed. */
 export interface Explored {
   readonly seed: number;
-  /** All kinds that the story showed. */
+  /** All kinds of finding in the story. */
   readonly kinds: readonly string[];
-  /** The stated limits that it met. Their findings are not among the kinds. */
+  /** The documented limits that the story hit. Their findings are not included in the kinds. */
   readonly limits: readonly string[];
   /** One for each kind that is not `known`. */
   readonly found: readonly Found[];
 }
 
-/** Plays the sequence of a seed. Reduces the sequence of each new kind to fewer steps, in at most `shrinks` more runs. */
+/** Runs a seed's sequence, and shrinks it for each new kind of finding in at most `shrinks` more runs. */
 export const explore = async (
   seed: number,
   { shrinks, known, ...world }: World & { readonly shrinks: number; readonly known: ReadonlySet<string> },
@@ -85,7 +85,9 @@ export const explore = async (
   return { seed, found, limits, kinds: [...new Set(first.findings.map(({ kind }) => kind))] };
 };
 
-/** Events, pages and incidents in the order of time. With `whole`, also the full text of pages and of commands. */
+/**
+ * Lists events, pages and incidents in chronological order. With `whole`, includes the full text of pages and commands.
+ */
 export const courseOf = (stories: readonly Story[], { whole = false } = {}): readonly string[] => {
   const [first] = stories;
   if (!first) return [];

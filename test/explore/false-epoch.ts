@@ -9,7 +9,10 @@ import type { Story } from './story.ts';
 
 export const isOfKey = reports('PrimaryNotAnnounced');
 
-/** Whether the key lost the last epoch that somebody had written, before a time. Then only its clients know that epoch. */
+/**
+ * Whether the last manually written epoch disappeared from the key before the given time. Only the clients then
+ * remember that epoch.
+ */
 export const wasFalseEpochLost = ({ events }: Story, before: number): boolean => {
   const writtenAt = events.findLast((event) => event.at < before && isA(event, 'keyRaised'))?.at ?? before;
   return events.some((event) => event.at >= writtenAt && event.at < before && isA(event, 'keyLost'));
@@ -21,9 +24,9 @@ interface Remembering {
 }
 
 /**
- * People follow the page about a false epoch, or about the key of a separated cluster. They restart at once the clients
- * that the last counter keeps from the primary, and follow the runbook once all is healed. Without a page, they act only
- * on the stated limit.
+ * The operator follows a page about a false epoch or a separated cluster's key. Clients that the maximum counter keeps
+ * away from the primary are restarted immediately, and the runbook is followed once all faults have ended. Without a
+ * page, the operator acts only on the documented limit.
  */
 export const mendFalseEpoch = (stage: Stage, story: Story, clients: readonly Remembering[]): void => {
   const { regions, see, caches, now } = stage;

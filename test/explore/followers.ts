@@ -7,31 +7,32 @@ import type { Wires } from './world.ts';
 
 const RESTART_EVERY_MS = 7 * MINUTE_MS;
 
-/** An epoch, and the cluster to which it leads. */
+/** An epoch and the cluster that it points to. */
 export type Lead = Pick<Follower, 'epoch' | 'cluster'>;
 
-/** What a Region's parameter says. A client with the option `hosts` ignores a value with a foreign host. */
+/** Reads a Region's parameter. A client with the `hosts` option ignores a value with a foreign host. */
 export const leadIn = ({ see }: Stage, region: string): Lead | undefined => {
   const parameter = see.published(region);
   const cluster = parameter && see.clusterAt(targetOf(parameter));
   return cluster && cluster.region === parameter.epoch.region ? { epoch: parameter.epoch, cluster } : undefined;
 };
 
-/** The first of those with the highest epoch. */
+/** Returns the first entry with the highest epoch. */
 export const highestLead = (leads: readonly (Lead | undefined)[]): Lead => {
   const epoch = highestEpoch(leads.map((lead) => lead?.epoch));
   return { epoch, cluster: leads.find((lead) => lead?.epoch && sameEpoch(lead.epoch, epoch))?.cluster };
 };
 
-/** The home of a cache, if no path leads from there to the other Region. */
+/** Returns a cache's home Region if it has no network path to the other Region. */
 export const confinementOf = ({ config, datastore }: Pick<Stage, 'config' | 'datastore'>): string | undefined => {
   const cache = config.backups?.[datastore];
   return cache && !cache.network[cache.home]?.reachesOthers ? cache.home : undefined;
 };
 
 /**
- * The applications of one Region, as docs/clients.md describes them. They see only what their Region reaches. Two follow
- * the key, and two the parameters: one of each pair never restarts, and the other often does. A fifth keeps its connection.
+ * The applications in one Region, as described in docs/clients.md. They can read only what their Region can reach. Two
+ * follow the key and two read the parameters; in each pair, one never restarts and the other restarts often. A fifth
+ * keeps its connection open.
  */
 export class Applications {
   readonly region: string;
@@ -51,7 +52,7 @@ export class Applications {
     );
   }
 
-  /** Each application reads where it shall write. */
+  /** Each application looks up its write endpoint. */
   look(): void {
     const { see, regions, caches, flag, now } = this.#stage;
     const isRestart = now() - this.#restartedAt >= RESTART_EVERY_MS;
@@ -68,25 +69,25 @@ export class Applications {
       ...each,
       ...highestLead([each.restarts && isRestart ? undefined : each, ...shown[each.of]]),
     }));
-    // A lost Region refuses nothing, so a connection outlasts its outage.
+    // A failed Region does not reset connections, so a connection survives the outage.
     const to = this.#connectedTo;
     if (to && this.hasPathTo(to.region) && (!this.#reaches(to.region, 'clients') || see.takesWrites(to))) return;
     this.#connectedTo = see.clusterAt(flag.leadsTo()) ?? this.byParameters;
   }
 
-  /** People restart the clients of the key that remember such an epoch. */
+  /** An operator restarts the clients that follow the key and remember such an epoch. */
   restartIf(holds: (epoch: Follower['epoch']) => boolean): void {
     this.#followers = this.#followers.map((each) =>
       each.of === 'key' && holds(each.epoch) ? { ...each, epoch: undefined, cluster: undefined } : each,
     );
   }
 
-  /** The cluster that the long-lived client of the parameters uses. */
+  /** The cluster used by the long-lived client that reads the parameters. */
   get byParameters(): ClusterRef | undefined {
     return this.#followers[0]?.cluster;
   }
 
-  /** Without a path between the VPCs, the applications of a member Region use only a cluster beside them. */
+  /** Without a path between the VPCs, a member Region's applications can use only a local cluster. */
   hasPathTo(region: string): boolean {
     return !confinementOf(this.#stage) || region === this.region || !this.#stage.regions.includes(this.region);
   }
@@ -100,7 +101,7 @@ export class Applications {
     );
   }
 
-  /** The history notes what became of the write. */
+  /** The outcome of the write is recorded in the history. */
   write(to: ClusterRef, tag: string): void {
     void this.#wires.redis.clientFrom(this.region).write(tag, { host: this.#stage.see.host(to), port: 6379 });
   }
@@ -112,12 +113,15 @@ export class Applications {
     return this.#reaches(writer.region, 'api') || see.record() === see.host(writer);
   }
 
-  /** Those whose highest epoch does not name a writer that serves, although they could have been told. */
+  /**
+   * The clients whose highest epoch does not point to an available writer, although they could have read the right one.
+   */
   astray(writer: ClusterRef): Snapshot['astray'] {
     const { see } = this.#stage;
     const others = this.#followers.filter(({ cluster }) => cluster !== writer);
     if (others.length === 0 || !see.serves(writer) || !this.couldKnow(writer)) return [];
-    // Behind a cut link, a Region can confirm no endpoint for its parameter. Nor can it write the key of a secondary.
+    // During a network partition, a Region cannot verify an endpoint for its parameter, or write the key in a
+    // secondary.
     const canBeTold = {
       parameter: this.#reaches(writer.region, 'api'),
       key: this.#reaches(writer.region, 'clients') || see.serves(this.region),

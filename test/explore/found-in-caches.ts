@@ -17,25 +17,26 @@ const lost = chapter(14, step('@ is dark', inUse));
 const staleSecret = step('the password is rotated, but not the secret in @', other, lasting);
 const deletion = chapter(3, step('people delete the cluster in @ if no parameter names it', other));
 
-/** Faults of backups and restores, each with a short story that showed it. None may have a finding now. */
+/** Fixed bugs in backups and restores, each with a short story that reproduced it. None may produce a finding. */
 export const foundInCaches: readonly (Pick<World, 'shape'> & {
   readonly fault: string;
   readonly sequence: Sequence;
 })[] = [
   {
-    fault: 'A restore does not move clients away from a dead cache in a living Region.',
+    fault: 'A restore does not move clients off a dead cache in a healthy Region.',
     shape: 'cache',
     sequence: story(chapter(14, step('the cache of @ is down', inUse))),
   },
   {
-    fault: 'The same over a network path, with one dead shard of a cluster that has grown.',
+    fault:
+      'A restore does not move clients off a resharded cluster with one dead shard, when the Regions have a network path.',
     shape: 'cache-both-ways',
     sequence: story(
       chapter(14, step('a shard is added in @', inUse), step('the first shard of @ is down', inUse, { seconds: 120 })),
     ),
   },
   {
-    fault: 'The clients of DNS stay behind unpaged. Then all clients are moved home to an empty cache.',
+    fault: 'DNS clients are left behind without a page, and all clients are then failed back to an empty cache.',
     shape: 'cache',
     sequence: story(
       chapter(20, step('@ is dark, and returns with new nodes', inUse)),
@@ -43,7 +44,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     ),
   },
   {
-    fault: 'A page offers to continue a stopped restore that has moved the clients already.',
+    fault: 'A page offers to resume a stopped restore that has already moved the clients.',
     shape: 'spares',
     sequence: story(
       chapter(
@@ -60,7 +61,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     sequence: { ...story(lost, deletion), readinessOf: 'catalog' },
   },
   {
-    fault: 'A Region that is cut off backs up the cluster that clients have left, and a restore takes that backup.',
+    fault: 'An isolated Region backs up the cluster that clients have left, and a restore uses that backup.',
     shape: 'cache-both-ways',
     sequence: story(
       chapter(
@@ -75,12 +76,12 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     ),
   },
   {
-    fault: 'gdf ready passes with an old password in the secret, and the restored cluster refuses its clients.',
+    fault: 'gdf ready passes with an old password in the secret, and the restored cluster rejects its clients.',
     shape: 'cache',
     sequence: { ...story(chapter(1, staleSecret)), readinessOf: 'catalog' },
   },
   {
-    fault: 'A Region with an old password never ends an outage, and its incident hides the next one.',
+    fault: 'A Region with an old password never resolves an outage, and its incident masks the next outage.',
     shape: 'cache',
     sequence: story(chapter(6, staleSecret, step('no link leads from @ to other Regions', inUse)), {
       ...lost,
@@ -88,7 +89,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     }),
   },
   {
-    fault: 'A Region without a parameter pages nobody when the other one is lost.',
+    fault: 'A Region without a parameter does not page when the other Region goes down.',
     shape: 'cache',
     sequence: story(chapter(14, step('@ is dark', inUse), step('the parameter in @ is deleted', other))),
   },
@@ -98,7 +99,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     sequence: story(chapter(16, step('WatchCaches stops in @', inUse))),
   },
   {
-    fault: 'A forged parameter counts as corrected, because its Region no longer answers.',
+    fault: 'A forged parameter is treated as repaired because its Region stops responding.',
     shape: 'cache',
     sequence: story(
       { steps: [step('the parameter in @ is forged', other)], lastsMinutes: 6 },
@@ -106,7 +107,8 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     ),
   },
   {
-    fault: 'Behind a cut link, a Region repairs a forged parameter by moving the clients to a leftover cluster.',
+    fault:
+      'During a network partition, a Region repairs a forged parameter by moving the clients to a leftover cluster.',
     shape: 'cache',
     sequence: story(
       chapter(
@@ -118,7 +120,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     ),
   },
   {
-    fault: 'The end of an outage gives the all-clear, although clients follow a forged parameter.',
+    fault: 'An outage is reported as resolved although clients are using a forged parameter.',
     shape: 'cache',
     sequence: story(
       chapter(3, step('the cache of @ is full', inUse), step('the parameter in @ is forged', other, { seconds: 300 })),
@@ -126,7 +128,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     ),
   },
   {
-    fault: 'A run is stopped after it has moved the clients, and nobody is told to restart those of the old cluster.',
+    fault: "A run is stopped after it has moved the clients, and no page advises restarting the old cluster's clients.",
     shape: 'spares',
     sequence: story(
       chapter(
@@ -138,7 +140,8 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     ),
   },
   {
-    fault: 'The end of StandbyAway says that clients are served, although their cluster is now out of reach.',
+    fault:
+      'The page that resolves StandbyAway reports that clients can write, although their cluster has become unreachable.',
     shape: 'spares',
     sequence: story(
       chapter(
@@ -151,7 +154,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
   },
   {
     fault:
-      'Behind a cut link, a page offers to move clients from a full cache that has its data, and gdf does not stop a move.',
+      'During a network partition, a page offers to move clients off a full cache that still has its data, and gdf does not block the move.',
     shape: 'sharded-backups',
     sequence: {
       automation: 'auto',
@@ -180,7 +183,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
   },
   {
     fault:
-      'The search restarts no service whose note was lost before its Region returned, although the limit leaves that to people.',
+      'The search does not restart a service whose record was lost before its Region recovered, although the documented limit leaves that to the operator.',
     shape: 'cache',
     sequence: {
       automation: 'approve',
@@ -201,7 +204,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     },
   },
   {
-    fault: 'Behind a cut link, nobody is paged for an edited parameter.',
+    fault: 'During a network partition, an edited parameter is not paged.',
     shape: 'cache',
     sequence: story(
       chapter(
@@ -228,7 +231,8 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     },
   },
   {
-    fault: 'The search takes a true loss for a false one, if it is paged seconds after a move to that cluster.',
+    fault:
+      'The search mistakes real data loss for a false alarm if it is paged seconds after a cutover to that cluster.',
     shape: 'cache-both-ways',
     sequence: {
       automation: 'approve',
@@ -287,7 +291,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     },
   },
   {
-    fault: 'after an empty restore whose run died, no restore could end the next outage',
+    fault: 'After an empty restore whose run crashed, no restore can end the next outage.',
     shape: 'spares',
     sequence: story(
       chapter(
@@ -299,7 +303,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     ),
   },
   {
-    fault: 'two edits that named one host at different times restarted a service',
+    fault: 'Two edits that specify the same host at different times restart a service.',
     shape: 'serverless',
     sequence: {
       ...story(

@@ -2,7 +2,8 @@ import type { World } from './play.ts';
 import type { Sequence } from './sequence.ts';
 
 /**
- * Faults that `npm run explore` found, each with the shortest sequence that reproduced it. None may have a finding now.
+ * Fixed bugs that `npm run explore` found, each with the shortest sequence that reproduced it. None may produce a
+ * finding.
  */
 export const found: readonly {
   readonly fault: string;
@@ -12,7 +13,7 @@ export const found: readonly {
   readonly sequence: Sequence;
 }[] = [
   {
-    fault: 'A Region whose switch is off tells people to fail over, while the new primary serves everybody.',
+    fault: 'A Region whose automation switch is off advises a failover while all clients can write to the new primary.',
     profile: 'fast',
     shape: 'three',
     sequence: {
@@ -26,7 +27,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'Only replication is broken, but a run that tried no write says that nobody can write.',
+    fault: 'Only replication is broken, but a run that did not attempt a write reports that clients cannot write.',
     profile: 'fast',
     sequence: {
       automation: 'auto',
@@ -45,7 +46,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'An older record of the same primary is restored, and is never corrected.',
+    fault: 'An older record for the same primary is restored and never corrected.',
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -71,7 +72,7 @@ export const found: readonly {
   },
   {
     fault:
-      'People promote by hand while the automation switch is off: they read that the DNS record waits, but never that it was changed.',
+      'After a manual promotion with automation off, a page reports that the DNS update is pending, but none reports that it completed.',
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -89,7 +90,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'A Region with an open difference goes dark and returns, and people never read that the difference is over.',
+    fault: 'A Region with an open difference goes down and recovers, and the difference is never reported as resolved.',
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -101,7 +102,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'The journal fails and Reconcile pages people, but they never read that the failure is over.',
+    fault: 'Reconcile pages a journal failure, but never reports it as resolved.',
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -126,7 +127,8 @@ export const found: readonly {
     },
   },
   {
-    fault: 'People decline a question after the outage has ended, and the next page says that nobody can write.',
+    fault:
+      'An operator declines an approval request after the outage has ended, and the next page reports that clients cannot write.',
     profile: 'economy',
     sequence: {
       automation: 'approve',
@@ -138,7 +140,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'The new primary is about to be published, but a page tells people to correct the endpoint.',
+    fault: 'The new primary is about to be published, but a page advises correcting the endpoint.',
     profile: 'fast',
     sequence: {
       automation: 'approve',
@@ -158,7 +160,7 @@ export const found: readonly {
   },
   {
     fault:
-      'The new primary goes dark after its promotion while the old one takes writes, and a page states too small a loss.',
+      'The new primary becomes unreachable after its promotion while the old one accepts writes, and a page understates the loss.',
     profile: 'fast',
     sequence: {
       automation: 'auto',
@@ -177,7 +179,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'People are asked again when an outage returns, and never read that it is over.',
+    fault: 'Approval is requested again when an outage recurs, and the outage is never reported as resolved.',
     profile: 'fast',
     sequence: {
       automation: 'approve',
@@ -203,7 +205,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'The API of the primary Region fails, and its pages say that nobody can write.',
+    fault: "The primary Region's API fails, and its pages report that clients cannot write.",
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -215,7 +217,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'People approved and the promotion is under way, but a page says that the run held.',
+    fault: 'An approved promotion is in progress, but a page reports that the run was held.',
     profile: 'fast',
     sequence: {
       automation: 'approve',
@@ -228,7 +230,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'The new primary cannot publish itself, and its pages say that clients are served.',
+    fault: 'The new primary cannot publish itself, but its pages report that clients can write.',
     profile: 'fast',
     sequence: {
       automation: 'approve',
@@ -240,7 +242,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'A node that was demoted answers READONLY, and a page says that it takes writes.',
+    fault: 'A demoted node returns READONLY, but a page reports that it accepts writes.',
     profile: 'economy',
     sequence: {
       automation: 'approve',
@@ -259,7 +261,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'The new primary is lost, and a Region that never followed it says that it serves clients.',
+    fault: 'The new primary goes down, and a Region that never copied its endpoint reports that clients can write.',
     profile: 'economy',
     shape: 'three',
     sequence: {
@@ -279,7 +281,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'People approve a promotion that has already happened, and a page tells them to override a guard.',
+    fault: 'An operator approves a promotion that has already happened, and a page advises overriding a guard.',
     profile: 'fast',
     sequence: {
       automation: 'approve',
@@ -313,7 +315,7 @@ export const found: readonly {
   },
   {
     fault:
-      'A Region that people just promoted mistakes its own writes for data of the old primary, and says that clients are served.',
+      'A Region that was just promoted manually mistakes its own writes for replicated data, and reports that clients can write.',
     profile: 'fast',
     sequence: {
       automation: 'auto',
@@ -340,7 +342,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'The new primary goes down while a switchover ends, but the page says that clients are served.',
+    fault: 'The new primary goes down as a switchover finishes, but the page reports that clients can write.',
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -352,7 +354,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'ElastiCache refuses promotions, and people read the same page every other minute.',
+    fault: 'ElastiCache rejects promotions, and the same page is sent every two minutes.',
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -370,7 +372,8 @@ export const found: readonly {
     },
   },
   {
-    fault: 'AWS promotes later than the run waits, and people read "OK", as if nothing had been replaced.',
+    fault:
+      'The promotion completes after the run has timed out, and the page says "OK" as if there had been no failover.',
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -382,7 +385,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'The new primary goes down some minutes after a failover, and people read about that failover again.',
+    fault: 'The new primary goes down a few minutes after a failover, and that failover is reported again.',
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -394,7 +397,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'The parameter of a new primary is deleted, and people read of its failover again, hours later.',
+    fault: "A new primary's parameter is deleted, and its failover is reported again hours later.",
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -408,7 +411,8 @@ export const found: readonly {
     },
   },
   {
-    fault: 'Reconcile takes the claim of a run that asks people, each minute, and they are asked again and again.',
+    fault:
+      'Every minute, Reconcile takes the claim from a run that is waiting for approval, so approval is requested repeatedly.',
     profile: 'economy',
     sequence: {
       automation: 'approve',
@@ -426,7 +430,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'The turn that publishes an emptied primary also pages that clients cannot write.',
+    fault: 'The pass that publishes an emptied primary also pages that clients cannot write.',
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -452,7 +456,7 @@ export const found: readonly {
   },
   {
     fault:
-      '"Clients cannot write" comes from a Region that ElastiCache shows as a secondary, while its nodes take writes.',
+      'A Region that ElastiCache reports as a secondary pages "Clients cannot write" while its nodes accept writes.',
     profile: 'economy',
     sequence: {
       automation: 'approve',
@@ -479,7 +483,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'A primary Region that can read nothing takes its own failing API for a lost cache.',
+    fault: 'A primary Region that cannot read anything mistakes its own API failure for a cache outage.',
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -498,7 +502,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'A typo in the parameter in a secondary is paged as a primary that is not responding.',
+    fault: "A typo in a secondary Region's parameter is paged as an unresponsive primary.",
     profile: 'economy',
     sequence: {
       automation: 'approve',
@@ -525,7 +529,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'The journal fails for three minutes, a run pages HELP, and no page says that it is over.',
+    fault: 'The journal fails for three minutes and a run pages HELP, but no page reports the recovery.',
     profile: 'economy',
     shape: 'three',
     sequence: {
@@ -538,7 +542,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'The record of the primary is deleted, the only copy has a typo, and neither is ever repaired.',
+    fault: "The primary Region's parameter is deleted, the only copy has a typo, and neither is ever repaired.",
     profile: 'economy',
     sequence: {
       automation: 'approve',
@@ -568,7 +572,8 @@ export const found: readonly {
     },
   },
   {
-    fault: 'A run publishes the old primary again during a move, and the new one waits for the end of the change.',
+    fault:
+      'A run republishes the old primary during a cutover, so the new primary has to wait for the change to finish.',
     profile: 'economy',
     sequence: {
       automation: 'approve',
@@ -593,7 +598,8 @@ export const found: readonly {
     },
   },
   {
-    fault: 'A standby that can make no test write says that clients are served, a minute after the last data.',
+    fault:
+      'A standby that cannot perform test writes reports that clients can write, a minute after replication stopped.',
     profile: 'economy',
     shape: 'default',
     sequence: {
@@ -606,7 +612,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'A lost Region hides behind the open page about a stale secret.',
+    fault: 'An open incident for a stale secret masks a Region outage.',
     profile: 'economy',
     shape: 'secret',
     sequence: {
@@ -630,7 +636,7 @@ export const found: readonly {
     },
   },
   {
-    fault: 'After the promotion of a standby that is far behind, a page gives up only the last writes.',
+    fault: 'After a standby with a large lag is promoted, a page reports only the last writes as lost.',
     profile: 'economy',
     sequence: {
       automation: 'approve',
@@ -673,7 +679,7 @@ export const found: readonly {
   },
   {
     fault:
-      'The key names a cluster that was separated in the console. It is never overruled, and no page warns of the writes there.',
+      'The key points to a cluster that was separated in the console. It is never overwritten, and no page warns about the writes to that cluster.',
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -686,7 +692,8 @@ export const found: readonly {
     },
   },
   {
-    fault: 'While the primary is lost, nobody hears that clients of the key write to an unpublished separated cluster.',
+    fault:
+      'While the primary is down, no page reports that clients that follow the key are writing to an unpublished separated cluster.',
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -701,7 +708,7 @@ export const found: readonly {
   },
   {
     fault:
-      'A Region that was dark takes its own old heartbeat for a measured lag, and does not say that the loss may be far smaller.',
+      'A Region that was down mistakes its own old heartbeat for measured lag, and does not mention that the loss may be far smaller.',
     profile: 'economy',
     sequence: {
       automation: 'approve',
@@ -731,7 +738,7 @@ export const found: readonly {
   },
   {
     fault:
-      'An automatic run that stops seconds later turns the advised failover away, and people are told to wait for that run.',
+      'An automatic run that stops seconds later blocks the recommended failover, and the operator is told to wait for that run.',
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -745,7 +752,7 @@ export const found: readonly {
   },
   {
     fault:
-      'A run publishes a promotion in the console after replication had stopped, and no page says that writes are lost.',
+      'A run publishes a console promotion that happened after replication stopped, and no page reports the lost writes.',
     profile: 'economy',
     sequence: {
       automation: 'approve',
@@ -778,7 +785,7 @@ export const found: readonly {
   },
   {
     fault:
-      'A third Region sees the new primary, and says that clients are served because the old one is back and takes writes.',
+      'A third Region detects the new primary, but reports that clients can write because the old primary has recovered and accepts writes.',
     profile: 'fast',
     shape: 'three',
     sequence: {
@@ -798,7 +805,7 @@ export const found: readonly {
   },
   {
     fault:
-      'After a promotion was taken back behind a cut link, the standby takes its own heartbeat for the recovery point.',
+      'After a promotion is reverted during a network partition, the standby mistakes its own heartbeat for the recovery point.',
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -893,7 +900,8 @@ export const found: readonly {
     },
   },
   {
-    fault: 'A paused Region says that its services follow a replaced host, as soon as the new primary goes dark.',
+    fault:
+      'A paused Region reports that its services have picked up a replaced host as soon as the new primary becomes unreachable.',
     profile: 'economy',
     sequence: {
       automation: 'approve',

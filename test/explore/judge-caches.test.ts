@@ -41,7 +41,7 @@ const withSnapshot = `${deletion} --final-snapshot-identifier last`;
 const inUse = until(30, { cluster: 'one' });
 const advice = `gdf restore catalog --region ${west}`;
 const restoreAll = `gdf restore --all --region ${west}`;
-/** The answer has a row for the cache, and offers a command. */
+/** The output has a row for the cache and offers a command. */
 const inTable = (line: string, cell: string, offer = line): Told => {
   const command = ran(9, line, { result: `sessions  ${cell}\n  ${offer}` });
   return { commands: [{ ...command, shared: command }] };

@@ -10,7 +10,7 @@ import { MINUTE_MS as minute } from './story.ts';
 
 const following = { hosts: ['new'], published: 'new', newest: 'new', rollout: 'ended' } as const;
 
-/** The service of us-west-2 differs from minute 5 to another. */
+/** Overrides the service in us-west-2 from minute 5 to the given minute. */
 const until = (to: number, change: Partial<ServiceLook>): Told => ({
   looks: story({}).looks.map((look) => ({
     ...look,

@@ -47,7 +47,7 @@ const held = (terms: Terms = {}) => ({
 const forOutage = { ...held(), page: page(7, 'held', { todo: wordsOf({ code: 'AskClients' }) }) };
 const refused = (region: string) => ({ ...held({ condition: 'if', successor: region }), status: 2 });
 
-/** gdf refuses to acknowledge a failover to us-west-2, while a run of people is at work in a Region. */
+/** gdf rejects the acknowledgement of a failover to us-west-2 while a manual run is in progress in a Region. */
 const acknowledgedBeside = (region: string): Told => {
   const arn = `arn:aws:states:${region}:111122223333:execution:failover:theirs`;
   const { truth, ...rest } = page(7, 'failedOver');
@@ -58,7 +58,7 @@ const acknowledgedBeside = (region: string): Told => {
 const astray = [{ of: 'key', region: west, restarts: false, epoch: { counter: 9, region: west } }] as const;
 const paused = event(0, 'people pause automation');
 
-/** The primary moves in minute 10. us-east-1 took writes in these minutes, and they are lost. */
+/** The primary moves in minute 10. us-east-1 accepted writes in these minutes, and they are lost. */
 const lost = (...minutes: number[]): Told => ({
   lost: minutes.map((at) => ({
     at: at * minute,
@@ -79,7 +79,9 @@ const untold: Told = {
 const keepAway = { says: stated('StrayWrites') };
 const [ofMove, ofReplaced] = ['loss is told: not that of a move', 'loss is told: not that of a replaced primary'];
 
-/** us-west-2 is the primary until minute 8, and that promotion is taken back. A later page finds its keys gone. */
+/**
+ * us-west-2 is the primary until minute 8, when that promotion is reverted. A later page finds that its keys are gone.
+ */
 const keysGone = (emptiedAt: Record<string, number>): Told => ({
   emptiedAt,
   looks: story({}).looks.map((look) =>
@@ -98,7 +100,10 @@ const servedBeside = (problem: ProblemName): Told => ({
   pages: [difference(9, problem, { clients: served }), page(10, 'over')],
 });
 
-/** After a promotion, a Region pages that it cannot copy the parameter. The clients of the parameter of us-east-1 fail later. */
+/**
+ * After a promotion, a Region pages that it cannot copy the parameter. Clients that read the us-east-1 parameter fail
+ * later.
+ */
 const unconfirmedIn = (region: string): Told => ({
   down: `the parameter in ${east}`,
   promotions: [{ at: 0, to: west, until: 0 }],

@@ -33,7 +33,7 @@ import { woken } from './rules/woken.ts';
 import { clockOf, type Finding, isForgotten, MINUTE_MS, type SeenPage, type Story } from './story.ts';
 import { untruths } from './untruths.ts';
 
-/** All findings of a run, judged by what was true and not by what our functions believed. */
+/** Returns all findings for a run, based on the true state rather than on what our functions observed. */
 export const findingsIn = (story: Story): readonly Finding[] =>
   rules.flatMap(([promise, judge]) =>
     judge(story).map(({ kind, text, ...time }) => ({
@@ -43,16 +43,16 @@ export const findingsIn = (story: Story): readonly Finding[] =>
     })),
   );
 
-/** At the end clients are served, by our functions alone or after people did what the pages say. */
+/** Clients can write at the end, either automatically or after an operator has followed the pages. */
 const served = (story: Story): readonly Finding[] =>
   story.problems.length === 0
     ? []
     : [{ kind: `not after ${wordOf(lastWord(story)) ?? 'silence'}`, text: story.problems.join('; ') }];
 
 /**
- * In a run without faults, no action of people keeps clients from writing for more than three minutes. The time of
- * promotions does not count. Nor does the outage of a game day, or the time after a switch was turned off, because nothing is corrected then. Runs
- * in which people changed the DNS record are skipped, because such a record may stay (`RecordConflict`).
+ * In a run without faults, no operator action stops writes for more than three minutes. This excludes time spent in
+ * promotions, a game day's outage, and the time after an automation switch was turned off, when nothing is repaired.
+ * Runs in which the DNS record was changed manually are skipped, because that change may be kept (`RecordConflict`).
  */
 const harmless = (story: Story): readonly Finding[] => {
   if (
@@ -79,7 +79,7 @@ const harmless = (story: Story): readonly Finding[] => {
   });
 };
 
-/** Each promotion is an action of its own. People may call the next one before clients have followed the last. */
+/** Each promotion is a separate action. An operator may start the next one before clients have followed the last. */
 const splitAtPromotions = (
   { promotions }: Story,
   [from, to]: readonly [number, number],
@@ -98,7 +98,7 @@ const truthful = (story: Story): readonly Finding[] =>
     })),
   );
 
-/** At the end only one Region takes writes, and the last page asks for nothing. */
+/** At the end, only one Region accepts writes and the last page does not require action. */
 const over = (story: Story): readonly Finding[] => {
   const takers = new Set(story.writes.filter(({ at }) => at > story.endedAt - MINUTE_MS).map(({ by }) => by));
   if (takers.size > 1) return [{ kind: 'two Regions take writes', text: [...takers].join(' and ') }];
@@ -111,15 +111,15 @@ const over = (story: Story): readonly Finding[] => {
   ];
 };
 
-/** The last page, if it asks people to act. */
+/** Returns the last page if it requires action. */
 export const openWord = (story: Story): SeenPage | undefined => {
   const last = lastWord(story);
-  // No page follows a backup or a restore that failed. Its incident says that a person resolves it.
+  // A failed backup or restore has no follow-up page. Its incident says that it must be resolved manually.
   const asks = story.isCache ? isDifference : anyOf([isHelp, isQuestion, isDifference]);
   return last && asks(last) ? last : undefined;
 };
 
-/** A gap that `woken` reports too is one finding, under that rule. */
+/** A gap that the incident rule also reports counts as one finding, under that rule. */
 const withoutIncident = (story: Story): readonly Finding[] =>
   incidentIsOpen(story).filter(
     ({ at = 0 }) => !woken(story).some((other) => Math.abs(Number(other.at) - at) < 2 * MINUTE_MS),
@@ -152,8 +152,8 @@ const rules: readonly (readonly [string, (story: Story) => readonly Finding[]])[
 ];
 
 /**
- * The last page that matters to everybody. Bad news about a run that people started is left out, because it only
- * answers the person who started the run.
+ * Returns the last page that concerns everyone. Failures of manual runs are excluded, because those pages are only for
+ * the operator who started the run.
  */
 const lastWord = ({ pages, byPeople }: Story): SeenPage | undefined =>
   pages.findLast(
@@ -161,7 +161,7 @@ const lastWord = ({ pages, byPeople }: Story): SeenPage | undefined =>
       !isAlarm(page) && !endsOnlyRestarts(pages, page) && (isGood(page) || !byPeople.has(executionIn(page) ?? '')),
   );
 
-/** That the services follow answers only a page about them. */
+/** A page that reports updated services resolves only a page about those services. */
 const endsOnlyRestarts = (pages: Story['pages'], page: SeenPage): boolean =>
   followedIn(page) !== undefined ||
   (isRestartStuck(page) === true &&

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { Ledger } from './ledger.ts';
 
-test('a write is lost while the writer lacks it, unless the writer itself was emptied', () => {
+test('a write counts as lost while it is missing from the writer, unless the writer itself was emptied', () => {
   const held: Record<string, string[]> = { east: ['copied', 'late', 'stray'], west: ['copied'] };
   const ledger = new Ledger((cluster, tag) => held[cluster]?.includes(tag) === true);
   const write = (tag: string, at: number) =>

@@ -1,6 +1,6 @@
 import type { LostWrite, Write } from './story.ts';
 
-/** Keeps account of the acknowledged writes that the writer lacks, because another cluster took them. */
+/** Tracks the acknowledged writes that are missing from the writer because another cluster accepted them. */
 export class Ledger {
   readonly #holds: (cluster: string, tag: string) => boolean;
   #writer: string | undefined;
@@ -17,12 +17,12 @@ export class Ledger {
     else this.#lost.push({ ...write, movedAt: this.#movedAt });
   }
 
-  /** What the writer itself forgets is no loss of a move. */
+  /** Data that the writer itself loses does not count against a cutover. */
   emptied(cluster: string): void {
     if (cluster === this.#writer) this.#kept = [];
   }
 
-  /** Notes the id of the writer. A move back can bring lost writes back. */
+  /** Records the writer's id. A failback can recover lost writes. */
   follow(writer: string | undefined, at: number): void {
     if (writer === undefined || writer === this.#writer) return;
     const all = [...this.#lost, ...this.#kept.map((write) => ({ ...write, movedAt: at }))];

@@ -11,10 +11,10 @@ import { MINUTE_MS as minute, type Snapshot } from './story.ts';
 import { summaryOf } from './summary.ts';
 
 interface Example {
-  /** Of a finding in minute 20. */
+  /** The kind of a finding in minute 20. */
   readonly kind: string;
   readonly told: Told;
-  /** Each changes one fact, so that the product could know. */
+  /** Each changes one fact, so that the limit no longer applies. */
   readonly nearMisses: readonly Told[];
 }
 
@@ -57,7 +57,7 @@ const noteLost = event(10, 'the note of Restart in @ is lost', west);
 const revert = { ...event(14, 'the task definition in @ is reverted to the old host', west), until: 18 * minute };
 
 const farEpoch = event(1, 'the key gets a far epoch of @');
-/** These stories play in 1970, so only a negative counter is behind their clock. */
+/** These stories take place in 1970, so only a negative counter is behind their clock. */
 const remembering = (counter: number): Told =>
   until(30, { astray: [{ of: 'key', region: east, restarts: false, epoch: { counter, region: east } }] });
 
@@ -371,7 +371,7 @@ test.each(limits)('the manual states the limit: $name', ({ place, words }) => {
   expect(section?.replace(/\s+/g, ' ')).toContain(words);
 });
 
-test.each(limits)('only its own facts and findings match the limit: $name', ({ name, place }) => {
+test.each(limits)('the limit matches only its own conditions and findings: $name', ({ name, place }) => {
   const { kind, told, nearMisses } = examples[name] as Example;
   const finding = { kind, at: 20 * minute, text: '' };
   expect(limitOf(story(told), finding)).toBe(`${name}, ${place}`);
@@ -382,7 +382,7 @@ test.each(limits)('only its own facts and findings match the limit: $name', ({ n
 test.each([
   [true, 4.5],
   [false, 3],
-])('a lost note of Restart explains a change in minute 5: %s, if it was lost in minute %d', (isLimit, lostAt) => {
+])('a lost Restart record explains a change in minute 5: %s, if it was lost in minute %d', (isLimit, lostAt) => {
   const changed = until(30, { services: [oldTasks] }).looks ?? [];
   const looks = changed.map((look) => ({ services: [{ ...oldTasks, published: 'old', newest: 'old' }], ...look }));
   const events = [event(lostAt, 'the note of Restart in @ is lost', west)];
@@ -390,7 +390,7 @@ test.each([
   expect(limitOf(story({ looks, events }), finding) !== undefined).toBe(isLimit);
 });
 
-test('stories that meet only stated limits are counted apart, and fail no search', () => {
+test('stories that hit only documented limits are counted separately and do not fail the search', () => {
   const limited = { seed: 1, kinds: [], limits: ['a limit, its place'] };
   expect(summaryOf([limited])).toEqual({
     lines: [

@@ -32,16 +32,16 @@ import {
   type Story,
 } from './story.ts';
 
-/** Something that the product cannot know or do, as the manual says. */
+/** A documented limit on what the product can detect or do. */
 export interface Limit {
   readonly name: string;
   /** The file and section that state it. */
   readonly place: string;
-  /** Words of that section. */
+  /** A quotation from that section. */
   readonly words: string;
   /** The kinds of finding that it can cause. */
   readonly kinds: RegExp;
-  /** Whether the facts of a story were those of the limit, at the time of a finding. */
+  /** Whether the limit's conditions held in a story at the time of a finding. */
   readonly applies: (story: Story, at: number) => boolean;
 }
 
@@ -52,7 +52,7 @@ const isNotFollowing = reports('NotFollowing');
 const isUnconfirmed = reports('Unconfirmed');
 const areRolesUnclear = reports('RolesUnclear');
 
-/** The Regions that could at no time read of the last move, although it took place before `at`. */
+/** Returns the Regions that never had a chance to detect the last cutover before `at`. */
 const unawareAt = (story: Story, at: number): readonly string[] => {
   const looks = looksIn(story, 0, at);
   const { writer } = looks.at(-1) ?? {};
@@ -63,7 +63,7 @@ const unawareAt = (story: Story, at: number): readonly string[] => {
   );
 };
 
-/** The old cluster takes writes, and the only Region that knows of its successor is lost. */
+/** The old cluster accepts writes, and the only Region that has detected its successor is down. */
 const isMoveUnknown: Limit['applies'] = (story, at) => {
   const { writer, taking = [] } = looksIn(story, 0, at).at(-1) ?? {};
   const unaware = unawareAt(story, at);
@@ -128,7 +128,7 @@ export const limits: readonly Limit[] = [
     kinds: /^cache, woken: up to five minutes late/,
     applies: (story, at) => {
       const { at: servedAt = 0, writer } = looksIn(story, 0, at).findLast(({ down }) => down.length === 0) ?? {};
-      // A Region that returns before the other one pages needs a minute for its first pass.
+      // A Region that recovers before the other one pages needs a minute for its first pass.
       const lostAt = faultsIn(story, at - MINUTE_MS, at).find((fault) => isA(fault, 'dark', writer))?.at ?? 0;
       return lostAt > servedAt + MINUTE_MS && at - lostAt < 6 * MINUTE_MS;
     },
@@ -323,7 +323,7 @@ export const limits: readonly Limit[] = [
       const codes = ['dark', 'linkCut', 'elasticacheFails'] as const;
       const faults = faultsIn(story, at, at).filter((fault) => codes.some((code) => isA(fault, code)));
       const { runs, cluster } = { ...looksIn(story, 0, at).at(-1) };
-      // A restore under the same id may begin before a look has seen the deletion.
+      // A restore under the same id may start before a snapshot has captured the deletion.
       const isDeleted = !runs || (cluster !== undefined && story.restored.find((each) => each.at > at)?.id === cluster);
       return (
         region !== undefined &&
@@ -355,7 +355,7 @@ export const limits: readonly Limit[] = [
     kinds: /^woken: resolved too early, for clients of one parameter/,
     applies: ({ pages }, at) => {
       const movedAt = pages.findLast((page) => page.at <= at && isPlainFailover(page))?.at ?? -Infinity;
-      // While the API does not show the promotion, the Region that may not copy the parameter pages that itself.
+      // Until the API reports the promotion, the Region that cannot copy the parameter sends its own page.
       const reminders = pages.filter((page) => isNotFollowing(page) || isUnconfirmed(page));
       return reminders.some((page) => page.at > at && page.at < movedAt + 5 * MINUTE_MS);
     },
@@ -491,12 +491,12 @@ export const limits: readonly Limit[] = [
       story.events.some((event) => {
         // The act that restores a journal does so four minutes later.
         const goneAt = event.at + (isA(event, 'journalRestored') ? 4 * MINUTE_MS : 0);
-        // A new note begins only with the next pass.
+        // A new record is created only in the next pass.
         const stopped = faultsIn(story, goneAt, goneAt).find((fault) => isA(fault, 'restartBlind', event.region));
         const lostAt = Math.min(stopped?.until ?? goneAt, at);
         const own = looksIn(story, lostAt, at).flatMap((look) =>
           (look.services ?? []).filter(
-            // The host may change only after the loss, but before the next pass has noted the old one again.
+            // The host may change after the loss but before the next pass has recorded the old host again.
             (each) => each.region === event.region && (look.at > lostAt + MINUTE_MS || lacks(each, each.newest)),
           ),
         );
@@ -548,7 +548,7 @@ export const limits: readonly Limit[] = [
   },
 ];
 
-/** The stated limit that explains a finding, with its place. */
+/** Returns the documented limit that explains a finding, and its location in the manual. */
 export const limitOf = (story: Story, { kind, at }: Finding): string | undefined => {
   const limit = limits.find(({ kinds, applies }) => at !== undefined && kinds.test(kind) && applies(story, at));
   return limit && `${limit.name}, ${limit.place}`;

@@ -10,7 +10,10 @@ const cutAndMoved = [
   step('people fail over to @, whatever it loses', 1, { seconds: 240 }),
 ];
 
-/** Moves after which two Regions may take writes. Each needs several steps in order, which chance seldom brings together. */
+/**
+ * Cutovers after which two Regions may accept writes. Each needs several steps in order, which random draws rarely
+ * produce.
+ */
 export const hardMoves: readonly (readonly Step[])[] = [
   cutAndMoved,
   [...cutAndMoved, step('a run is started in @', 0, { seconds: 600 })],
@@ -24,7 +27,7 @@ export const hardMoves: readonly (readonly Step[])[] = [
   ],
 ];
 
-/** With `separation: 'approve'`, people are then asked whether the standby shall leave its Global Datastore. */
+/** With `separation: 'approve'`, the run then requests approval to separate the standby from its Global Datastore. */
 export const lastResort: readonly Step[] = [
   step('promotions are refused while the primary is dark', 0),
   step('@ is dark', 0),

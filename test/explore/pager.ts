@@ -4,7 +4,7 @@ import { isA } from './events.ts';
 import { isSeparation } from './readings/pages.ts';
 import { type Finding, isForgotten, type SeenAlert, type Story } from './story.ts';
 
-/** A message to the pager, as PagerDuty reads it. Each Region has its own integration, and so its own keys. */
+/** A pager message, as PagerDuty reads it. Each Region has its own integration and therefore its own dedup keys. */
 export interface Alert {
   readonly at: number;
   readonly region: string;
@@ -12,7 +12,7 @@ export interface Alert {
   readonly state: string;
   readonly subject: string;
   readonly text: string;
-  /** The text says that a person resolves the incident. */
+  /** The text says that the incident must be resolved manually. */
   readonly isForPeople: boolean;
 }
 
@@ -30,7 +30,7 @@ export const alertOf = ({ at, region = '', detail = {} }: Entry): Alert => {
   };
 };
 
-/** An incident of the pager. A message that joins an open incident wakes nobody. */
+/** A pager incident. A message that joins an open incident does not notify anyone. */
 export type Incident<Opening = Alert> = Opening & {
   /** Infinity while it is open. */
   resolvedAt: number;
@@ -52,32 +52,40 @@ export const incidentsOf = <Each extends Omit<Alert, 'subject' | 'text'>>({
   return all;
 };
 
-/** Such an alarm says that checks do not run, and nothing about clients. A Region that returns may page it once. */
+/**
+ * This alarm means that checks are not running, and says nothing about clients. A recovering Region may trigger it
+ * once.
+ */
 export const isDeadMansSwitch = ({ key, state }: Pick<Alert, 'key' | 'state'>): boolean =>
   key.includes('probe-ran') || (/(caches|services)-unwatched/.test(key) && state === 'INSUFFICIENT_DATA');
 
-/** With `fewerWakes`, this alarm takes their place in the pager. A Region that returns must not raise it. */
+/**
+ * With `fewerWakes`, this alarm replaces the dead man's switches in the pager. A recovering Region must not trigger it.
+ */
 export const isDelayedSwitch = ({ key }: Pick<Alert, 'key'>): boolean => key.endsWith('checks-stopped');
 
-/** It says that an ECS service does not follow, or that nobody would notice. */
+/**
+ * The incident reports that an ECS service has not picked up the endpoint, or that the services are not being
+ * monitored.
+ */
 export const isOfServices = ({ key }: Pick<Alert, 'key'>): boolean =>
   /RestartStuck|services-unwatched|checks-stopped/.test(key);
 
-/** The incidents that are open at a time, and wait for a page that resolves them. */
+/** The incidents that are open at the given time and that a later page should resolve. */
 export const awaited = (story: Story, at = Number.MAX_VALUE): readonly Incident<SeenAlert>[] =>
   incidentsOf(story).filter(
     (each) => each.at <= at && each.resolvedAt > at && !each.isForPeople && !isForgotten(story, each),
   );
 
-/** What an incident is about, without the names of its datastore, Region and execution. */
+/** The subject of an incident, without its datastore, Region and execution names. */
 export const troubleOf = ({ name }: Story, { key }: Pick<Alert, 'key'>): string =>
   key.startsWith('failover/')
     ? (/^(DIFFERENCE\/\w+|\w+)/.exec(key.split('/').slice(3).join('/'))?.[0] ?? key)
     : key.replace(/^(\w+-)?failover-/, '').replace(`${name}-`, '');
 
 /**
- * Whether what a page or an incident names outlasts a story. Only people rebuild after a separation, or give a cache its
- * refuge back. The age of a backup is judged over three hours.
+ * Whether the problem in a page or incident outlasts a story. Only an operator can rebuild after a separation or give a
+ * cache a new recovery Region, and backup age is evaluated over three hours.
  */
 export const isLasting = ({ looks, events, pages }: Story, name: string): boolean => {
   if (name.includes('RestoreWouldFail')) return looks.at(-1)?.hasRefuge === false;
@@ -85,7 +93,7 @@ export const isLasting = ({ looks, events, pages }: Story, name: string): boolea
   return name.includes('backup-age') || (isSeparated && /Separated|NoStandby|NotAMember|replication-broken/.test(name));
 };
 
-/** Once all is well, each incident of the pager is resolved, or says that a person resolves it. */
+/** Once everything is healthy, each incident is resolved or says that it must be resolved manually. */
 export const resolved = (story: Story): readonly Finding[] =>
   (story.problems.length > 0 ? [] : awaited(story))
     .filter(({ key }) => !isLasting(story, key))

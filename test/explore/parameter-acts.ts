@@ -5,7 +5,7 @@ import type { Stage } from '../stage/stage.ts';
 import { subjectIn } from '../stage/subject.ts';
 import { type Act, person } from './act.ts';
 
-/** Somebody writes a stranger's host into one parameter. */
+/** Someone writes a foreign host to one parameter. */
 
 export const foreign = 'cache.stranger.example';
 
@@ -47,7 +47,7 @@ const plainEdits: Readonly<Record<PlainMember, string>> = {
   address: `${foreign}:6379`,
 };
 
-/** A cache has either a configuration endpoint, or the other two. */
+/** A cache has either a configuration endpoint or a primary and a reader endpoint. */
 const exists = (stage: Stage, region: string, member: string): boolean => {
   const published = stage.see.published(region);
   const cache = subjectIn(stage, stage.datastore);

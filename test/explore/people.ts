@@ -6,7 +6,7 @@ import { runsIn } from './readings/offers.ts';
 const questions = ({ see }: Stage, region: string): number =>
   see.pages(region).filter(({ detail }) => String(detail?.subject).startsWith('APPROVE?')).length;
 
-/** Starts a run. If the run asks for approval, a second person approves. */
+/** Starts a run. If the run requests approval, a second person approves. */
 export const startAndApprove = async (
   stage: Stage,
   region: string,
@@ -21,7 +21,7 @@ export const startAndApprove = async (
   if (isAsked()) await stage.people.approve(region, 'bob');
 };
 
-/** Starts the run that the pages of a Region offered last, or a run without options if they offered none. */
+/** Starts the run that a Region's pages last offered, or a run without options if they offered none. */
 export const startOffered = async (stage: Stage, region: string, { pages }: Means): Promise<void> => {
   const offered = pages.filter((page) => page.region === region).flatMap((page) => runsIn(page) ?? []);
   const { input, ...last } = offered.at(-1) ?? { region, input: {} };

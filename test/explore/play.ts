@@ -27,7 +27,7 @@ import { lacks } from './services.ts';
 import { isAttended, MINUTE_MS, type Story } from './story.ts';
 import { inWorld } from './world.ts';
 
-/** The shapes of seeds, in turn, if none is named. */
+/** The shapes that seeds use in turn if none is specified. */
 export const shapes: readonly Shape[] = [
   'default',
   'cache',
@@ -47,7 +47,7 @@ export const shapes: readonly Shape[] = [
   'caches',
 ];
 
-/** These are played only if they are named. */
+/** These shapes are used only if specified. */
 export const slowShapes: readonly Shape[] = ['seven'];
 
 export interface World {
@@ -60,16 +60,16 @@ export interface World {
 
 export const configIn = ({ shape, ...setting }: World): Config => configOf(shape, setting);
 
-/** A datastore or cache, and the person on call for it. */
+/** A datastore or cache, and the on-call engineer for it. */
 type Subject = Recording & { readonly reader: Reader };
 
-/** What lasts from chapter to chapter. */
+/** State that carries over from one chapter to the next. */
 interface Run {
   readonly stage: Stage;
   readonly subjects: readonly Subject[];
   readonly allCaches: AllCaches;
   readonly events: Event[];
-  /** The functions that end the faults in force. */
+  /** The functions that end the active faults. */
   readonly ends: Map<() => void, Step['minutes']>;
   readonly route53: Means['route53'];
   onCall: Chapter['onCall'];
@@ -82,8 +82,8 @@ export interface Played {
 }
 
 /**
- * Plays a sequence until everything works again, or until people followed the pages three times without success.
- * Rejects if the sequence cannot be played.
+ * Runs a sequence until everything works again, or until the operator has followed the pages three times without
+ * success. Rejects if the sequence cannot be run.
  */
 export const play = async (sequence: Sequence, world: World): Promise<Played> => {
   let stories: readonly Story[] = [];
@@ -104,7 +104,7 @@ export const play = async (sequence: Sequence, world: World): Promise<Played> =>
       ...(dns && { dns }),
     },
     async (stage, wires) => {
-      // Route 53 fails by an act of its own, unless a takeover or a restore is meant to do without it.
+      // Route 53 fails only through its own act, unless a takeover or restore is meant to work without it.
       const route53 = world.takeover || stage.config.backups ? 'shares-fate' : 'up';
       stage.network.route53(route53);
       if (sequence.rollbackRenewsDate)
@@ -169,8 +169,8 @@ const playAll = async (run: Run, sequence: Sequence): Promise<void> => {
 const tell = ({ events, stage }: Run, what: string): void => void events.push({ at: stage.now(), what, by: 'nobody' });
 
 /**
- * The person on call tries the commands of each page at once, follows it half a minute later, and looks at `gdf status`
- * now and then: every minute while an ECS service does not follow.
+ * The on-call engineer immediately dry-runs each page's commands, follows the page half a minute later, and checks
+ * `gdf status` periodically, or every minute while an ECS service is out of date.
  */
 const keepWatch = (run: Run, { stage, story, reader }: Subject): void => {
   let [tried, read] = [0, 0];
@@ -183,7 +183,8 @@ const keepWatch = (run: Run, { stage, story, reader }: Subject): void => {
     const arrived = story.pages.slice(read).filter(({ at }) => at <= stage.now() - 30_000);
     read += arrived.length;
     const { onCall } = run;
-    // A later page with commands replaces an earlier one. A grouped page stands for the quiet ones.
+    // A later page with commands supersedes an earlier one. A grouped page represents the non-urgent pages that it
+    // lists.
     const page = arrived
       .filter((each) => !story.isCache || !isQuietAlarm(each))
       .findLast((each) => offersToGdf(each).length > 0 || isRecordConflict(each));
@@ -213,7 +214,7 @@ const watchAllCaches = (run: Run): void =>
     watchAllCaches(run);
   });
 
-/** Waits until a step is due, and performs it. An action that AWS refuses, or that gets no answer, is not repeated. */
+/** Waits until a step is due, and performs it. An action that AWS rejects or does not respond to is not retried. */
 const take = async (run: Run, step: Step, homes: ReadonlyMap<Subject, string>): Promise<void> => {
   const { subjects, events, ends } = run;
   const { act, of = run.stage.datastore, after, seconds, minutes } = step;
@@ -244,7 +245,7 @@ const take = async (run: Run, step: Step, homes: ReadonlyMap<Subject, string>): 
     if (length !== '') stage.after(Number(minutes) * MINUTE_MS, once);
   } catch (error) {
     if (isMistake(error)) throw error;
-    events.push({ ...begun, what: `${what}, in vain: ${String(error).slice(0, 100)}`, isInVain: true });
+    events.push({ ...begun, what: `${what}, which failed: ${String(error).slice(0, 100)}`, isInVain: true });
   }
 };
 
@@ -258,7 +259,7 @@ const meansOf = ({ events, route53, allCaches }: Run, { stage, story, reader }: 
   },
 });
 
-/** Remembers which executions people start in the console. */
+/** Records the executions that operators start in the console. */
 const notingRuns = ({ stage, story }: Subject): Stage => {
   const start: Stage['people']['start'] = async (...request) => {
     const arn = await stage.people.start(...request);
@@ -274,7 +275,7 @@ const unlessInVain = (error: unknown): void => {
 const isMistake = (error: unknown): boolean =>
   /^(Type|Reference|Range)Error$/.test(String(Reflect.get(Object(error), 'name'))) && !isAbsent(error);
 
-/** If clients are served and `gdf ready` passes for an hour, their Region is lost. */
+/** Takes down the clients' Region once they have been able to write, and `gdf ready` has passed, for an hour. */
 const tryReadiness = async (run: Run, subject: Subject): Promise<void> => {
   const { stage, story, reader } = subject;
   for (let minutes = 0; minutes <= 60; minutes += 20) {
@@ -312,7 +313,10 @@ const heal = async (run: Run): Promise<void> => {
   tell(run, 'everything is healed, and no switch or acknowledgement is left');
 };
 
-/** People restart a service whose note was lost, as docs/safety.md asks, or whose parameter a page calls edited. */
+/**
+ * The operator restarts a service whose record was lost, as docs/safety.md advises, or whose parameter was paged as
+ * edited.
+ */
 const restartForgotten = async ({ stage, subjects, events }: Run): Promise<void> => {
   const edits = subjects.flatMap(({ story }) => story.pages.filter(isEdit));
   for (const { region } of subjects.flatMap(
@@ -322,7 +326,10 @@ const restartForgotten = async ({ stage, subjects, events }: Run): Promise<void>
       await repairService(stage, region);
 };
 
-/** After a move back, the tasks that a rollback has kept have the right host. Nobody knows that, so people follow the page. */
+/**
+ * After a failback, the tasks that a rollback kept have the right host. The operator cannot know that, and follows the
+ * page.
+ */
 const restartRolledBack = async ({ stage, subjects }: Run): Promise<void> => {
   const regions = subjects.flatMap(({ story }) =>
     (story.looks.at(-1)?.services ?? [])
@@ -334,8 +341,8 @@ const restartRolledBack = async ({ stage, subjects }: Run): Promise<void> => {
 };
 
 /**
- * Waits until everything has worked for five minutes and no page asks for anything, for at most 20 minutes. If
- * something is still wrong, people follow the newest page that says what to do, up to three times.
+ * Waits up to 20 minutes until everything has worked for five minutes and no page requires action. If something is
+ * still wrong, the operator follows the latest actionable page, up to three times.
  */
 const end = async (run: Run): Promise<void> => {
   const { stage, subjects } = run;
@@ -349,12 +356,12 @@ const end = async (run: Run): Promise<void> => {
       !subjects.some(({ story }) => isAttended(story, stage.now()));
     well = isCalm && subjects.every(isSettled) ? well + 1 : 0;
   }
-  // What has only just ended needs some passes until its end is paged.
+  // A problem that has only just ended takes a few passes to be reported as resolved.
   if (well < 5) await stage.advance(5 * MINUTE_MS);
-  // A Region that was dark gets its new host only after the healing.
+  // A Region that was down gets its new host only after it recovers.
   await restartForgotten(run);
   if (subjects.some((each) => problemsOf(each).length > 0 && each.story.pages.some(isEdit))) {
-    // The page asks for this. No repair outranks the epoch of an edit that was replaced before any check.
+    // The page advises this restart. No repair outranks the epoch of an edit that was replaced before any check.
     for (const each of subjects) each.stage.restartClients();
     await stage.advance(MINUTE_MS);
   }
@@ -367,7 +374,7 @@ const end = async (run: Run): Promise<void> => {
   for (const subject of subjects) Object.assign(subject.story, { problems: problemsOf(subject), endedAt: stage.now() });
 };
 
-/** What the last page and the open incidents are about. */
+/** The subjects of the last page and the open incidents. */
 const openIn = (story: Story): readonly string[] => {
   const last = openWord(story);
   return [...(last ? [topicOf(last) ?? ''] : []), ...awaited(story).map(({ key }) => key)];
@@ -382,7 +389,7 @@ const followNewest = async ({ story, reader }: Subject): Promise<void> => {
     if (await reader.follow(page, 'follows')) return;
 };
 
-/** What is wrong now: whatever has not converged, and clients that do not follow or cannot write. */
+/** Lists the current problems: anything that has not converged, and clients that are out of date or cannot write. */
 const problemsOf = ({ stage, story }: Subject): readonly string[] => {
   const { see, regions } = stage;
   if (story.isCopy) return regions.filter(see.published).map((region) => `${region} publishes the copy`);

@@ -10,19 +10,19 @@ import { regionActs } from './region-acts.ts';
 import { deleteUnnamed, interruptionActs, spareActs } from './restore-acts.ts';
 import { serviceActs } from './service-acts.ts';
 
-/** The acts around which a chapter is built: losses, and what a year brings. */
+/** The acts that a chapter is built around: outages, and the events of a typical year. */
 
 type Fits = NonNullable<Act['fits']>;
 const only = (fits: Fits, ...those: readonly Act[]): readonly Act[] => those.map((act) => ({ ...act, fits }));
 
 export const isDatastore: Fits = ({ config, datastore }) => datastore in config.datastores;
 const isCache: Fits = (stage) => !isDatastore(stage);
-/** The datastore of which a cache under `backups` is the copy. */
+/** Returns the datastore that a cache under `backups` is a copy of. */
 export const originalOf = ({ config, datastore }: Parameters<Fits>[0]): string | undefined => {
   const cache = config.backups?.[datastore];
   return cache && datastoreBehind(config, cache);
 };
-/** The caches under `backups` that are no copies. */
+/** The caches under `backups` that are not copies. */
 export const cachesWithClients = (config: Config): readonly string[] =>
   Object.keys({ ...config.backups }).filter((datastore) => originalOf({ config, datastore }) === undefined);
 export const hasSeveralCaches = (config: Config): boolean => cachesWithClients(config).length > 1;
@@ -63,7 +63,7 @@ const rotation =
   (isForgotten: boolean): Act['begin'] =>
   (stage, forgotten) => {
     const { caches, elasticache, regions, now } = stage;
-    // ElastiCache changes no password of a cluster that is busy.
+    // ElastiCache does not change the password of a busy cluster.
     if (caches.clusters.some((each) => /creating|modifying|snapshotting/.test(String(elasticache.status(each)))))
       return undefined;
     const store = (region: string) => storeLogin(stage, region);
@@ -72,7 +72,7 @@ const rotation =
     return isForgotten ? () => store(forgotten) : undefined;
   };
 
-/** States that can last for days while clients are served, mostly if `@` is a standby. */
+/** Degraded states that can last for days while clients can write, mostly when `@` is a standby. */
 export const ailments: readonly Act[] = [
   ...named(2, '@ is dark'),
   route53Down,
@@ -103,7 +103,7 @@ export const ailments: readonly Act[] = [
   }),
 ];
 
-/** What people do on an ordinary day. A move goes to `@`. */
+/** Routine operations. A cutover targets `@`. */
 export const chores: readonly Act[] = [
   routine(1, 'the application flushes the cache of @', ({ caches, see }, region) => {
     if (see.takesWrites(region)) caches.nemesis.flush(caches.clusterIn(region));
@@ -153,7 +153,7 @@ export const outageDay: Act = person(1, 'people hold a game day with an outage',
   );
 });
 
-/** What may happen to a cache under `backups` within minutes. */
+/** The short-term acts for a cache under `backups`. */
 export const cacheActs: readonly Act[] = [
   ...outages,
   ...chores,
@@ -168,7 +168,7 @@ export const cacheActs: readonly Act[] = [
   ...acts.filter(({ name }) => /parameter in @ is deleted|^the DNS record is deleted|newest run of @/.test(name)),
 ];
 
-/** Throws a RangeError for an unknown name, such as a name in a sequence of another version. */
+/** Throws a RangeError for an unknown name, for example in a sequence from another version. */
 export const actNamed = (name: string): Act => {
   const act = [
     ...acts,

@@ -9,7 +9,7 @@ const switchover: Sequence = {
   steps: [{ act: 'a switchover to @ is started', region: 1, after: 'the beginning', seconds: 0, minutes: 0 }],
 };
 
-test('a broken promise is a finding of the search, with its number and its time', async () => {
+test('a violated guarantee is a finding, with its number and time', async () => {
   const { stories, runRecord } = await play(switchover, { shape: 'two', profile: 'economy' });
   expect(judge({ stories, runRecord }).findings).toEqual([]);
 

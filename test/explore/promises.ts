@@ -1,10 +1,15 @@
 import { checkers, type RunRecord } from '../../sandbox/checkers.ts';
 import type { Finding } from './story.ts';
 
-/** The N promises hold at every moment. The L promises have deadlines that count from the single fault of a scenario. */
+/**
+ * The N guarantees hold at all times. The L guarantees have deadlines that are measured from a scenario's single fault.
+ */
 const safetyCheckers = checkers.filter(({ id }) => id.startsWith('N'));
 
-/** The violations of docs/safety.md in a run, for all its datastores and caches. Each promise is a kind of its own. */
+/**
+ * Returns a run's violations of docs/safety.md, for all datastores and caches. Each guarantee is a separate kind of
+ * finding.
+ */
 export const brokenPromises = (record: RunRecord): readonly Finding[] =>
   safetyCheckers
     .flatMap(({ check }) => check(record))

@@ -49,7 +49,7 @@ const rumours = withSuccessor(
   { problems: [{ reason: 'RolesUnclear', detail: 'the key names another Region' }], announced: undefined },
 );
 
-/** Pages that no story of `explore.test.ts` leads to, from the product's own builders. */
+/** Pages that no story in `explore.test.ts` produces, created with the product's own builders. */
 export const rarePages: readonly Page[] = [
   ...Object.keys({ ...differences, ...findings }).flatMap((name) => [
     differencePage(place, { reason: reasonOf(name), detail: 'it lasts' }),

@@ -13,25 +13,25 @@ import type { Chapter } from './sequence.ts';
 import { repairService } from './service-acts.ts';
 import { type Command, faultsIn, isAttended, MINUTE_MS, type SeenPage, type Task } from './story.ts';
 
-/** The truth against which a person checks each "if" of a page. */
+/** The facts that an operator uses to evaluate each condition in a page. */
 interface Known {
-  /** Those who follow all parameters cannot write. */
+  /** Clients that read all parameters cannot write. */
   readonly isDown: boolean;
-  /** The cache answers, and has lost nothing. */
+  /** The cache is responding and has not lost data. */
   readonly hasData: boolean;
   readonly isAnyDown: boolean;
-  /** The command names the cluster that has the current data. */
+  /** The command specifies the cluster that has the current data. */
   readonly isCurrent: boolean;
-  /** The cluster of the Region that the command names is absent, or being deleted. */
+  /** The cluster in the command's Region is missing or being deleted. */
   readonly isGoing: boolean;
-  /** A run of the Region that the command names is at work. */
+  /** A run is in progress in the command's Region. */
   readonly isBusy: boolean;
-  /** The run that sent the page is at work. */
+  /** The run that sent the page is in progress. */
   readonly isAsking: boolean;
   readonly onCall: Chapter['onCall'];
 }
 
-/** A command of gdf in a page. */
+/** A gdf command in a page. */
 interface Offered extends Offer {
   readonly line: string;
   readonly page: SeenPage;
@@ -47,7 +47,10 @@ const endsCooldown = (offer: Offered): boolean => offer.line.startsWith('gdf ack
 const answers = ({ line }: Offered): boolean => line.startsWith('gdf approve');
 const declines = ({ line }: Offered): boolean => line.includes('--decline');
 
-/** What a command is for, when a person runs it, and whether it must end an outage. Others are never run. */
+/**
+ * The purpose of each command, when an operator runs it, and whether it must end an outage. Other commands are never
+ * run.
+ */
 const purposes: readonly (readonly [
   isIt: (offer: Offered) => boolean,
   when: (known: Known) => boolean,
@@ -61,7 +64,7 @@ const purposes: readonly (readonly [
     ({ isDown, isAsking, onCall }) => isAsking && (onCall === 'approves' || (isDown && onCall === 'follows')),
     true,
   ],
-  // A reminder of a request names no execution.
+  // A reminder about an approval request does not identify an execution.
   [
     (offer) => answers(offer) && !executionIn(offer.page),
     ({ isDown, isBusy, onCall }) => isDown && isBusy && onCall !== 'declines',
@@ -81,17 +84,17 @@ const purposes: readonly (readonly [
 ];
 
 export interface Reader {
-  /** Runs a command, and keeps it in the story. */
+  /** Runs a command and records it in the story. */
   readonly run: (line: string, more?: Pick<Command, 'page' | 'endsOutage'>) => Promise<Command>;
-  /** Runs a restore on purpose. Deletes the cluster, or moves the clients, if gdf names that as the way on. */
+  /** Runs a planned restore. Deletes the cluster or moves the clients if gdf gives that as the next step. */
   readonly carryOut: (line: string) => Promise<void>;
-  /** Tries each command of a page that would change something, as a dry run. */
+  /** Dry-runs each command in a page that would change something. */
   readonly tryAll: (page: SeenPage) => Promise<void>;
   /** Does what a page says. Returns whether that changed anything. */
   readonly follow: (page: SeenPage, onCall: NonNullable<Chapter['onCall']>) => Promise<boolean>;
 }
 
-/** The person on call for one datastore or cache. */
+/** The on-call engineer for one datastore or cache. */
 export const readerOf = (recording: Recording, gdf: Gdf): Reader => {
   const { stage, story } = recording;
   const type = async (line: string): Promise<Command> => {
@@ -106,7 +109,7 @@ export const readerOf = (recording: Recording, gdf: Gdf): Reader => {
   };
   const tryAll: Reader['tryAll'] = async (page) => {
     const offers = offersToGdf(page).filter(({ line }) => !/^gdf (status|ready)/.test(line));
-    // One after the other: gdf names a run by the time and the process, and all commands share this process.
+    // Runs sequentially, because gdf names a run after the time and the process, and all commands share this process.
     for (const offer of offers) {
       const { line } = offer;
       const ran = await type(line.includes('--dry-run') ? line : `${line} --dry-run`);
@@ -124,14 +127,14 @@ export const readerOf = (recording: Recording, gdf: Gdf): Reader => {
       );
     }
     if (isRestartStuck(page)) {
-      // Whoever is on call does not peer VPCs.
+      // The on-call engineer does not peer VPCs.
       const isUnpeered = faultsIn(story, stage.now(), stage.now()).some((fault) => isA(fault, 'unpeered'));
       if (isUnpeered && warnsOfPath(page)) return false;
       tell(page, 'repairs the service, and restarts it');
       return repairService(stage, page.region).then(() => true);
     }
     for (const offer of offersToGdf(page)) {
-      // Nobody is rolling back, so people choose the newest backup.
+      // This is not a rollback, so the operator chooses the latest backup.
       const line = isToChoose(offer) ? offer.line.replace(' --dry-run', '') : offer.line;
       const known = { ...knownOf(recording, { page, line }), onCall };
       const [purpose, , endsOutage] = purposes.find(([isIt, when]) => isIt({ ...offer, page }) && when(known)) ?? [];
@@ -146,7 +149,7 @@ export const readerOf = (recording: Recording, gdf: Gdf): Reader => {
       // Few keys are better than no cache.
       const accepting = offersToGdf(answer).find((each) => each.line.endsWith('--accept'))?.line;
       if (endsOutage && accepting && warnsOfFewKeys(answer)) await run(accepting, { page, endsOutage });
-      // Whoever does not accept the risk of a move takes the next way out that the page offers.
+      // An operator who does not accept the risk of a move uses the next option in the page.
       else if (endsOutage && accepting && line.includes('--existing')) continue;
       if (!line.includes('--dry-run')) return true;
     }
@@ -171,21 +174,21 @@ const carryOut = async (recording: Recording, run: Reader['run'], line: string):
   Object.assign(task, { until: stage.now(), isDone: last.status === 0 });
 };
 
-/** People correct a secret if gdf says so. No check can know of a rotation of the last minutes, but they do. */
+/** The operator corrects a secret if gdf says so, or after a recent rotation that no check could have detected yet. */
 const correctSecret = ({ stage, story }: Recording, answer: Command): void => {
   const lately = story.events.filter(({ at }) => at > stage.now() - 12 * MINUTE_MS);
   const region = staleSecretIn(answer) ?? lately.find((event) => isA(event, 'staleSecret'))?.region;
   if (region && story.isCache) storeLogin(stage, region);
 };
 
-/** The cluster whose deletion a page or gdf prints for the Region of a command, or else that Region's cluster. */
+/** The cluster that a page or gdf says to delete in the command's Region, or otherwise that Region's cluster. */
 const inTheWay = ({ stage }: Recording, advice: Told, line: string): ClusterRef => {
   const region = regionIn(line) ?? '';
   const id = deletionsIn(advice).find((each) => each.region === region)?.id;
   return stage.caches.clusterIn(id === undefined ? region : { region, id });
 };
 
-/** If the deletion fails, the story says so. The restore that follows is then refused, and the judge sees that. */
+/** If the deletion fails, the story records it. The following restore is then rejected, which the judge detects. */
 const deleteCluster = async ({ stage, story }: Recording, cluster: ClusterRef): Promise<void> => {
   const status = () => stage.elasticache.status(cluster);
   const isGone = () => status() === undefined;

@@ -46,16 +46,16 @@ const ofCaches = { persistence: 240, lossLimit: 0, approval: 0 };
 export interface Recording {
   readonly stage: Stage;
   readonly story: Story;
-  /** The Region to which the highest epoch leads clients. */
+  /** The Region that the highest epoch points clients to. */
   readonly inUse: () => string;
   readonly stop: () => void;
 }
 
-/** Whether an execution runs, and may change something. */
+/** Whether an execution is running and may change something. */
 export const isAtWork = ({ status, name }: { readonly status: string; readonly name: string }): boolean =>
   status === 'RUNNING' && !isGdfDryRun(name);
 
-/** Starts to record what happens to the datastore or cache of a stage, until `stop` is called. */
+/** Records what happens to a stage's datastore or cache until `stop` is called. */
 export const record = (
   stage: Stage,
   { events, wires, answers }: { events: Event[]; wires: Wires; answers: Answers | undefined },
@@ -98,7 +98,7 @@ const recordCopy = (stage: Stage, { story, wires }: News, original: Stage): Reco
 const recordClients = (stage: Stage, story: Story, wires: Wires): Recording => {
   const { regions, history, now } = stage;
   const clients = clientsOf(stage);
-  // Those outside the member Regions reach both sides of a cut link.
+  // Clients outside the member Regions can reach both sides of a network partition.
   const applications = [...regions, 'outside'].map((region) => new Applications(stage, wires, region));
   const ledger = new Ledger((id, tag) => stage.see.holds(clusterNamed(stage, id) ?? '', tag));
   let isOver = false;
@@ -123,7 +123,7 @@ const recordClients = (stage: Stage, story: Story, wires: Wires): Recording => {
   return { stage, story, stop, inUse: () => clients.look().inUse?.region ?? stage.primary };
 };
 
-/** The ids of a story's clusters differ, also between Regions. */
+/** Cluster ids are unique within a story, even across Regions. */
 export const clusterNamed = ({ caches }: Stage, id: unknown): ClusterRef | undefined =>
   caches.clusters.find((each) => each.id === id);
 
@@ -132,7 +132,9 @@ const hasDns = (stage: Stage): boolean => subjectIn(stage, stage.datastore)?.dns
 /** The tags of writes that only the ledger counts. */
 const ASIDE = 'aside';
 
-/** One write stands for all applications of a Region that use the same cache, and none is added to those of the stage. */
+/**
+ * One write represents all of a Region's applications that use the same cache, and is not added to the stage's writes.
+ */
 const letWrite = (stage: Stage, story: Story, applications: Applications): void => {
   const { region, byParameters } = applications;
   const lately = story.writes
@@ -141,15 +143,16 @@ const letWrite = (stage: Stage, story: Story, applications: Applications): void 
   for (const to of applications.targets()) {
     if (story.isCache ? to.id === story.looks.at(-1)?.cluster : lately.some(({ cluster }) => cluster === to.id))
       continue;
-    // Without a record, the client of the parameters takes the place of the stage's client of DNS.
+    // Without a DNS record, the client that reads the parameters replaces the stage's DNS client.
     const kind = !hasDns(stage) && story.regions.includes(region) && to === byParameters ? 'write' : ASIDE;
     applications.write(to, [kind, story.name, region, to.id, stage.now()].join(':'));
   }
 };
 
 /**
- * Where each group of clients is led, if they reach every living Region. A client keeps the last endpoint while its
- * parameter is missing or invalid. Clients of the key and of all parameters keep the highest epoch that they have seen.
+ * Returns where each client group is pointed, assuming that it can reach every live Region. A client keeps its last
+ * endpoint while its parameter is missing or invalid. Clients that follow the key or read all parameters keep the
+ * highest epoch that they have seen.
  */
 const clientsOf = (stage: Stage) => {
   const { regions, see, caches } = stage;
@@ -198,7 +201,7 @@ const snapshotOf = (
   const site = story.isCache ? (inUse ?? lastInUse(stage, story)) : writerOf(stage, story);
   const cluster = site === undefined ? undefined : stage.caches.clusterIn(site);
   const writer = cluster?.region;
-  // The pause of a switchover is no outage. That of a game day's outage is one.
+  // A switchover's write pause is not an outage, but the pause in a game day's outage is.
   const isStaged = () => regions.some((region) => isPausing(see.incident(region).gameDayPause, stage.now()));
   const serves = (to: ClusterRef): boolean => see.serves(to) && !(see.isPaused(to.region) && isStaged());
   return {
@@ -225,7 +228,10 @@ const snapshotOf = (
   };
 };
 
-/** The cluster of a cache whose parameters name none. An edit may have replaced a move before any look has seen it. */
+/**
+ * The cluster to assume when no parameter identifies one. An edit may have overwritten a cutover before any snapshot
+ * captured it.
+ */
 const lastInUse = (stage: Stage, story: Story): ClusterRef | undefined => {
   const { at = 0, cluster } = story.looks.at(-1) ?? {};
   const { entries } = stage.history;
@@ -254,7 +260,10 @@ const restoringIn = ({ see, caches, elasticache, datastore }: Stage): string | u
       see.executions(cluster.region).some((run) => isAtWork(run) && run.arn.includes(`restore:${datastore}`)),
   )?.region;
 
-/** A cluster that has left its Global Datastore is the writer from its publication on, whatever ElastiCache says of the rest. */
+/**
+ * A cluster that has left its Global Datastore is the writer once it is published, whatever ElastiCache reports about
+ * the other members.
+ */
 const writerOf = ({ regions, see, elasticache }: Stage, { looks }: Story): string | undefined => {
   const hasLeft = (region: string) =>
     !elasticache.truth(elasticache.id)?.members.some((each) => each.region === region);
@@ -273,7 +282,7 @@ const isRefuge = ({ config, datastore, elasticache, caches, see }: Stage, region
   );
 };
 
-/** The stage has clients only for datastores. So this writes to a cache, and notes what a move of its clients loses. */
+/** The stage has clients only for datastores, so this writes to a cache and records what a cutover loses. */
 const useCache = (
   stage: Stage,
   { story, before, snapshot }: { story: Story; before: Snapshot | undefined; snapshot: Snapshot },
@@ -284,7 +293,7 @@ const useCache = (
   if (from !== undefined && from !== to) {
     const since = Math.max(story.moves.at(-1)?.at ?? 0, story.emptiedAt[from.id] ?? 0);
     const lost = story.writes.find(({ at, cluster, tag }) => cluster === from.id && at > since && !see.holds(to, tag));
-    // A cluster that was wiped right after the move no longer shows which writes it had got.
+    // A cluster that was wiped right after the cutover no longer shows which writes it had received.
     const lostSince = isWiped(stage.history.entries, to.id) ? undefined : lost?.at;
     story.moves.push({ at: now(), keys: { from: caches.keys(from), to: caches.keys(to) }, lostSince });
   }
@@ -298,7 +307,7 @@ interface News {
   readonly wires: Wires;
 }
 
-/** Notes pages, runs, and the clusters that restores create. */
+/** Records pages, runs and the clusters that restores create. */
 const noteNews = (stage: Stage, { story, wires }: News, entry: Entry): void => {
   const { kind, name, region = '', detail = {} } = entry;
   const of = (member: string): string => String(detail[member]);
@@ -337,7 +346,7 @@ const note = (stage: Stage, { story, wires, ledger }: News & { readonly ledger: 
     story.emptiedAt[of('cluster')] = at;
     ledger.emptied(of('cluster'));
   }
-  // By the next look the promoted cluster may be down, and no longer shows which writes it had got.
+  // By the next snapshot, the promoted cluster may be down and no longer show which writes it had received.
   if (isOwn && name === 'elasticache:writable') ledger.follow(of('cluster'), at);
   if (isOwn && name === 'redis:Write' && detail.outcome === 'acknowledged') {
     const write = { at, from: region, by: of('at'), cluster: of('cluster'), tag: of('tag') };
@@ -353,7 +362,10 @@ const note = (stage: Stage, { story, wires, ledger }: News & { readonly ledger: 
 const isAbout = ({ config, datastore: name }: Stage, sent: Told & Pick<SeenPage, 'subject'>): boolean =>
   listedIn(sent)?.includes(name) ?? concerns(String(sent.subject), { name, config });
 
-/** A grouped incident belongs to the caches that it listed when it opened. A message that joins it wakes nobody. */
+/**
+ * A grouped incident belongs to the caches that it listed when it opened. A message that joins it does not notify
+ * anyone.
+ */
 const noteAlert = (stage: Stage, { alerts }: Story, alert: SeenAlert): void => {
   const isSame = ({ key, region }: Pick<SeenAlert, 'key' | 'region'>): boolean =>
     key === alert.key && region === alert.region;
@@ -375,7 +387,7 @@ const truthIn = (stage: Stage, story: Story, region: string): SeenPage['truth'] 
   const running = see.executions().filter(isAtWork);
   const parameter = see.published(region);
   const led = see.clusterAt(parameter && targetOf(parameter));
-  // Clients may have moved since the last look.
+  // Clients may have moved since the last snapshot.
   const used = [...story.looks.slice(-RECENT_LOOKS).map(({ cluster }) => cluster), led?.id];
   return {
     ...lossOf(stage, story, region),
@@ -389,20 +401,22 @@ const truthIn = (stage: Stage, story: Story, region: string): SeenPage['truth'] 
   };
 };
 
-/** Counts only writes that the old primary took since it last became the writer, and since its last empty restart. */
+/**
+ * Counts only writes that the old primary accepted since it last became the writer and since it last restarted empty.
+ */
 const lossOf = (
   { see, caches }: Stage,
   { writes, emptiedAt, looks, promotions }: Story,
   region: string,
 ): Pick<SeenPage['truth'], 'lossMs' | 'idleMs'> => {
-  // A primary that was replaced earlier, and is cut off, may still take writes. They are no loss of this promotion.
+  // An isolated primary that was replaced earlier may still accept writes. They do not count against this promotion.
   const last = looks.findLast(({ writer }) => writer !== region);
   const old = last?.writer;
   if (!last || old === undefined) return { lossMs: 0, idleMs: 0 };
-  // A new primary that has restarted empty since no longer shows which writes it had got.
+  // A new primary that has since restarted empty no longer shows which writes it had received.
   const promotedAt = promotions.findLast(({ to }) => to === region)?.until ?? Infinity;
   if (promotedAt < (emptiedAt[caches.clusterIn(region).id] ?? 0)) return { lossMs: 0, idleMs: 0 };
-  // A promotion that was taken back makes the old primary the writer again, without a promotion of its own.
+  // A reverted promotion makes the old primary the writer again without another promotion.
   const awayAt = looks.findLast(({ at, writer }) => at < last.at && writer !== old)?.at ?? 0;
   const since = awayAt + lookEveryMs;
   const theirs = writes.filter(({ by, at }) => by === old && at > Math.max(since, emptiedAt[last.cluster ?? ''] ?? 0));

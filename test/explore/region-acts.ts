@@ -3,11 +3,11 @@ import { acts } from './acts.ts';
 import { ctrlCMoments } from './ctrl-c.ts';
 import { MINUTE_MS } from './story.ts';
 
-/** What may happen when several backed-up caches share a Region. */
+/** Acts for a Region with several backed-up caches. */
 
 const sequels = { 'is run again at once': 5_000, 'is run again later': 8 * MINUTE_MS, 'is not run again': undefined };
 
-/** Each waits for the next restore of several caches in its chapter. */
+/** Each waits for the next multi-cache restore in its chapter. */
 export const ctrlCActs: readonly Act[] = Object.entries(ctrlCMoments).flatMap(([moment, isDue]) =>
   Object.entries(sequels).map(([sequel, againAfterMs]) =>
     routine(
@@ -42,7 +42,7 @@ export const goHome = person(1, 'people move all caches home', ({ after, primary
   after(0, () => allCaches.run(`gdf restore --all --fresh --region ${primary}`)),
 );
 
-/** These can keep a page from people, or make its sender forget it. */
+/** These faults can prevent a page from being delivered or recorded. */
 export const pagingFaults: readonly Act[] = [
   { ...outageOf('sns', 'SNS'), weight: 2 },
   ...(['before', 'after'] as const).map((moment) =>

@@ -6,7 +6,7 @@ import { ctrlCActs, emptyAll, goHome, pagingFaults, restoreAll, restoreByName } 
 import { interruptionActs } from './restore-acts.ts';
 import type { Chapter, Step } from './sequence.ts';
 
-/** What the plot of a lost Region is drawn with. */
+/** The random sources for drawing a Region outage plot. */
 export interface Draw {
   readonly config: Config;
   readonly dice: () => number;
@@ -19,7 +19,7 @@ const [lost, surviving] = [0, 1];
 const dark = [actNamed('@ is dark')];
 const dead = [actNamed('the cache of @ is down')];
 
-/** The Region of several caches is lost. Afterwards, people may go home, or lose a Region again. */
+/** A Region with several caches goes down. The operator may then fail back, or a Region may go down again. */
 export const lostRegionChapters = (draw: Draw): readonly Chapter[] => {
   const sequels = [[], [], [homecoming], [homecoming], [loss]];
   return [loss, ...oneOf(sequels, draw.dice)].map((chapter) => chapter(draw));

@@ -7,9 +7,9 @@ import { goodBackup } from './contents.ts';
 import { deletionsIn } from './readings/words.ts';
 import { MINUTE_MS } from './story.ts';
 
-/** What people do with the two clusters of a Region, and what befalls a restore. */
+/** Operator actions on a Region's two clusters, and faults that affect a restore. */
 
-/** The other cluster of a Region, beside the one that `@` stands for. */
+/** Returns the Region's other cluster, as opposed to the one that `@` stands for. */
 const besideIn = ({ caches }: Stage, region: string): ClusterRef | undefined =>
   caches.clusters.find((each) => each.region === region && each !== caches.clusterIn(region));
 
@@ -17,12 +17,12 @@ const moveBeside =
   (options: string): Act['begin'] =>
   (stage, region, { carryOut }) => {
     const cluster = besideIn(stage, region);
-    // Only gdf's own comparison can keep people from a dead cluster, and `--accept` overrides it.
+    // Only gdf's own comparison prevents a move to a dead cluster, and `--accept` overrides it.
     if (cluster && (options === '--existing' || stage.see.serves(cluster)))
       carryOut(`gdf restore ${stage.datastore} ${options} --cluster-id ${cluster.id} --region ${region}`);
   };
 
-/** They trust `gdf ready`, or else a page of the last ten minutes, and check nothing themselves. */
+/** The operator trusts `gdf ready`, or otherwise a page from the last ten minutes, and does not verify anything. */
 const deleteAsAdvised: Act['begin'] = async ({ datastore, people, now }, _, { gdf, pages }) => {
   const read = [
     ...pages.filter(({ at }) => at > now() - 10 * MINUTE_MS).slice(-1),
@@ -41,7 +41,7 @@ export const spareActs: readonly Act[] = [
   person(4, 'people delete the cluster that gdf or a page calls left over', deleteAsAdvised),
 ];
 
-/** A forged parameter names a Region, but none of its clusters. People then keep both. */
+/** A forged parameter specifies a Region but none of its clusters, so the operator keeps both. */
 export const deleteUnnamed: Act['begin'] = async ({ people, see, regions, caches, elasticache }, region) => {
   const named = regions
     .flatMap((each) => see.published(each) ?? [])
@@ -53,11 +53,11 @@ export const deleteUnnamed: Act['begin'] = async ({ people, see, regions, caches
       await people.deleteCluster(cluster);
 };
 
-/** Each waits for the next restore, in whichever Region. */
+/** Each waits for the next restore in any Region. */
 export const interruptionActs: readonly Act[] = interruptions.map((how) =>
   fault(1, `in the next restore, ${wordsOf(how)}`, (stage, _, { hinder }) =>
     interruptRestore(stage, how, (arn) => {
-      // A single crash excuses nothing.
+      // A single crash does not excuse a failure.
       if (how.sequel === 'is retried') return;
       const over = hinder(wordsOf(how));
       const look = (): void => {

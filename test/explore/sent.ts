@@ -10,7 +10,10 @@ import { isOfCloudWatch } from './readings/pages.ts';
 import { told } from './readings/reading.ts';
 import type { SeenAlert, SeenPage } from './story.ts';
 
-/** A message that SNS took, with the page that prints exactly that text. Throws if none does, because no rule could read it. */
+/**
+ * Pairs a message that SNS accepted with the page that renders exactly that text. Throws if there is no such page,
+ * because rules could not read the message.
+ */
 export const sentPage = (config: Config, made: readonly Page[], entry: Entry): Omit<SeenPage, 'truth'> => {
   const { at, region = '', detail = {} } = entry;
   const [subject, message] = [String(detail.subject), String(detail.message)];
@@ -24,7 +27,7 @@ export const sentPage = (config: Config, made: readonly Page[], entry: Entry): O
   return { at, region, subject, message, ...told({ subject, text: message, page: page && composePage(page, config) }) };
 };
 
-/** The state `Untold` pages by itself, if the closing function fails. */
+/** The `Untold` state sends its own page if the closing function fails. */
 const isOfWorkflow = (subject: string): boolean => subject.endsWith('ended, and could not tell how');
 
 /** A message to the pager, with the page that opens its incident. */

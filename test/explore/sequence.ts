@@ -47,18 +47,18 @@ export interface Step {
 
 export interface Chapter {
   readonly steps: readonly Step[];
-  /** How long the trouble goes on after the last step, in minutes. */
+  /** How long the chapter continues after the last step, in minutes. */
   readonly lastsMinutes: number;
   /**
-   * What the person on call does with the pages of this chapter. Whoever `approves` also follows them, but believes a
-   * page about an outage without a look at the application. Without it, nobody reads the pages.
+   * How the on-call engineer handles this chapter's pages. With `approves`, the engineer also follows them, but trusts
+   * an outage page without checking the application. If this is not set, nobody reads the pages.
    */
   readonly onCall?: 'follows' | 'approves' | 'declines';
 }
 
 /**
- * What happens in one run. `npm run explore -- --sequence JSON` plays it again. The sequence is its own last chapter.
- * What people did in a chapter stays, and so do lasting faults.
+ * The script for one run, which `npm run explore -- --sequence JSON` replays. The sequence is its own last chapter.
+ * Operator actions and lasting faults carry over between chapters.
  */
 export interface Sequence extends Chapter {
   readonly automation: 'auto' | 'approve';
@@ -74,10 +74,10 @@ export interface Sequence extends Chapter {
   /** The name of the deployment. */
   readonly deployment?: string;
   readonly separation?: 'approve';
-  /** What AWS does with a serverless cache. Default: what the sandbox does. */
+  /** How AWS handles a serverless cache. Default: the sandbox's behaviour. */
   readonly answers?: Answers;
   readonly before?: readonly Chapter[];
-  /** After the last chapter, the Region of these clients is lost, if `gdf ready` passes for an hour. */
+  /** After the last chapter, these clients' Region goes down if `gdf ready` passes for an hour. */
   readonly readinessOf?: string;
 }
 
@@ -85,7 +85,7 @@ const delays = [0, 1, 5, 20, 60, 90, 120, 180, 300, 600, 900];
 
 /** The same seed makes the same sequence, as long as the tables of acts are the same. */
 export const sequenceOf = (seed: number, config: Config): Sequence => {
-  // Most stories have a role for each function, so that a step which lacks a permission of its own is refused.
+  // Most stories give each function its own role, so that a step that lacks a permission is denied.
   const layout = diceFor(seed, 'compact')() < 0.3 ? { compact: true as const } : {};
   const plain = { ...plainSequenceOf(config, diceFor(seed, 'explore')), ...layout };
   const grouped = withGrouping(plain, { config, dice: diceFor(seed, 'grouping') });
@@ -96,7 +96,9 @@ export const sequenceOf = (seed: number, config: Config): Sequence => {
   return isListed || dice() < 0.25 ? withServices(sequence, { config, dice }) : sequence;
 };
 
-/** Most stories of several caches have grouped paging, and most lose their Region. Other stories have that level at times. */
+/**
+ * Most multi-cache stories use grouped paging, and most lose their Region. Other stories use that level occasionally.
+ */
 const withGrouping = (sequence: Sequence, { config, dice }: Pick<Setting, 'config' | 'dice'>): Sequence => {
   const isGrouped = hasSeveralCaches(config) ? dice() < 0.85 : sequence.fewerWakes === true && dice() < 0.5;
   const paged: Sequence = isGrouped ? { ...sequence, fewerWakes: 'grouped' } : sequence;
@@ -106,12 +108,12 @@ const withGrouping = (sequence: Sequence, { config, dice }: Pick<Setting, 'confi
     ...{ config, dice, isGrouped },
     stepOf: (table, datastore) => stepOf(table, { config, datastore, dice, lacksDns }),
   });
-  // The trial of readiness would only lose the Region once more, an hour later.
+  // The readiness check would only take the Region down again an hour later.
   const { readinessOf: _, ...settings } = paged;
   return { ...settings, before: chapters.slice(0, -1), ...chapters.at(-1) };
 };
 
-/** In a fifth of the stories, somebody edits an endpoint parameter in one chapter, whatever else happens in it. */
+/** In a fifth of the stories, someone edits an endpoint parameter in one chapter, whatever else happens in it. */
 const withEdit = (sequence: Sequence, { config, dice }: Pick<Setting, 'config' | 'dice'>): Sequence => {
   if (dice() >= 0.2) return sequence;
   const chapters = chaptersOf(sequence);
@@ -124,7 +126,10 @@ const withEdit = (sequence: Sequence, { config, dice }: Pick<Setting, 'config' |
   return { ...sequence, before: edited.slice(0, -1), ...edited.at(-1) };
 };
 
-/** A story of a serverless cache gets AWS's answers. Half of them begin with a restore test, which may prove the cache. */
+/**
+ * A story with a serverless cache gets a set of assumed AWS behaviours. Half of these stories begin with a restore
+ * test, which may prove the cache.
+ */
 const withServerless = (sequence: Sequence, { config, dice }: Pick<Setting, 'config' | 'dice'>): Sequence => {
   const datastore = Object.keys({ ...config.backups }).find((name) => isServerless({ config, datastore: name }));
   if (datastore === undefined) return sequence;
@@ -132,7 +137,7 @@ const withServerless = (sequence: Sequence, { config, dice }: Pick<Setting, 'con
   return { ...sequence, answers: answersOf(dice), before: [...tests, ...(sequence.before ?? [])] };
 };
 
-/** Each chapter gets up to three more steps. Most of them wait for a rollout, or are in force when it begins. */
+/** Each chapter gets up to three more steps. Most of them wait for a rollout or are active when it begins. */
 const withServices = (sequence: Sequence, { config, dice }: Pick<Setting, 'config' | 'dice'>): Sequence => {
   const [datastore = ''] = Object.keys({ ...config.datastores, ...config.backups });
   const step = (): Step => ({
@@ -154,7 +159,10 @@ const withServices = (sequence: Sequence, { config, dice }: Pick<Setting, 'confi
   };
 };
 
-/** It concerns the cache that the chapter may move. An old host exists only after a move, so that revert waits for one. */
+/**
+ * The step applies to the cache that the chapter may move. An old host exists only after a cutover, so that revert
+ * waits for one.
+ */
 const ownersStep = (of: string, { config, dice }: Pick<Setting, 'config' | 'dice'>): Step => {
   const datastore = originalOf({ config, datastore: of }) ?? of;
   const step = stepOf(ownersActs, { config, datastore, dice, lacksDns: false });
@@ -203,11 +211,14 @@ interface Setting {
   readonly dice: () => number;
 }
 
-/** One chapter. Or something happens to backed-up data or to a restore, and a loss may then show what became of the backups. */
+/**
+ * Either one chapter, or a chapter that affects backed-up data or a restore, optionally followed by an outage that
+ * tests the backups.
+ */
 const episodeOf = (setting: Setting): readonly Chapter[] => {
   const { datastore, dice } = setting;
   const original = originalOf(setting);
-  // The clusters and clients of a copy are those of its datastore.
+  // A copy shares its datastore's clusters and clients.
   const ofClients = { ...setting, datastore: original ?? datastore };
   if (isDatastore(setting) || dice() < (hasSpares(setting) ? 0.35 : 0.5)) return [chapterOf(ofClients)];
   const first = !original && dice() < 0.3 ? interruptedOf(setting) : plottedOf(setting);
@@ -239,8 +250,8 @@ const interruptedOf = (setting: Setting): Chapter => {
 };
 
 /**
- * A loss, a hard move, one or two lasting ailments, an ordinary day, a game day with an outage, or a muddle of up to six
- * steps that nobody looks after.
+ * Draws an outage, a difficult cutover, one or two lasting degradations, a routine day, a game day with an outage, or
+ * up to six random steps with nobody on call.
  */
 const chapterOf = (setting: Setting): Chapter => {
   const { config, datastore, dice } = setting;

@@ -12,12 +12,12 @@ import { type Act, fault, routine } from './act.ts';
 import { publishedHost } from './services.ts';
 import { MINUTE_MS } from './story.ts';
 
-/** What may happen to the ECS service of a Region, and to the function that restarts it. */
+/** Acts that affect a Region's ECS service or the function that restarts it. */
 
 const { desiredCount, deploymentConfiguration, runTask } = usualSettings;
 const sound = { desiredCount, deploymentConfiguration, runTask };
 
-/** What people do after the page that a restart is stuck. */
+/** The operator's response to a page about a stuck restart. */
 export const repairService = async (stage: Stage, region: string): Promise<void> => {
   const { ecs } = stage;
   ecs.change(ecs.web(region), sound);
@@ -25,11 +25,11 @@ export const repairService = async (stage: Stage, region: string): Promise<void>
   else await ecs.redeploy(region);
 };
 
-/** Whether the task definition has a fixed host of any datastore or cache. */
+/** Whether the task definition has a hard-coded host for any datastore or cache. */
 const hasFixedHost = ({ ecs }: Stage, region: string): boolean =>
   Object.keys({ ...ecs.stateOf(ecs.web(region))?.settings.environment }).length > 0;
 
-/** Its end leaves the settings of other acts alone. */
+/** Ending the fault does not reset the settings of other acts. */
 const having =
   (settings: Partial<Pick<ServiceSettings, keyof typeof sound>>) =>
   ({ ecs }: Stage, region: string): (() => void) => {
@@ -47,7 +47,7 @@ const revertedTo =
     return () => hasFixedHost(stage, region) && stage.ecs.undoRevert(region);
   };
 
-/** The host that tasks had before the published one. Before the first move, the published one. */
+/** The host that tasks had before the published one, or the published host if there has been no cutover. */
 const oldHost = (stage: Stage, region: string): string | undefined => {
   const published = publishedHost(stage, region);
   const had = stage.history.entries
@@ -77,7 +77,7 @@ const atNextCall =
   ({ faults }, region) =>
     faults.add({ service: 'ecs', operation: 'UpdateService', region, times: 1 }, { kind });
 
-/** What keeps tasks from using the cache after a move, although ECS and `Restart` work. */
+/** Acts that keep tasks from using the cache after a cutover, although ECS and `Restart` are working. */
 export const ownersActs: readonly Act[] = [
   fault(2, 'the task definition in @ is reverted to the old host', revertedTo(oldHost)),
   fault(1, 'the task definition in @ gets the published host', revertedTo(publishedHost)),

@@ -4,22 +4,22 @@ import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
 import type { Stage } from '../stage/stage.ts';
 import { subjectIn } from '../stage/subject.ts';
 
-/** The ECS service of a living Region, as one more follower of a datastore or cache. */
+/** A snapshot of a live Region's ECS service, which is treated as another client of a datastore or cache. */
 export interface ServiceLook {
   readonly region: string;
-  /** The hosts that its tasks have, each once. */
+  /** The distinct hosts that its tasks use. */
   readonly hosts: readonly string[];
   /** The host that its Region publishes, if that is one of the clusters. */
   readonly published: string | undefined;
   /** The host of the highest epoch. */
   readonly newest: string | undefined;
-  /** The host that stands in its task definition, in place of the parameter. */
+  /** The host that is hard-coded in its task definition instead of the parameter. */
   readonly fixed?: string | undefined;
   /** It is scaled to zero, and its last task has stopped. */
   readonly isIdle?: boolean;
   /** The published cluster is in another Region, and the configuration has no `reachesOthers` here. */
   readonly lacksPath?: boolean;
-  /** Whether its last rollout was rolled back or has failed, runs, or has ended well. */
+  /** Whether its last rollout was rolled back or failed, is in progress, or succeeded. */
   readonly rollout: 'failed' | 'running' | 'ended';
 }
 
@@ -53,10 +53,10 @@ export const publishedHost = ({ see }: Stage, region: string): string | undefine
   return see.clusterAt(host) && host;
 };
 
-/** Whether a task has another host than this one. */
+/** Whether any task uses a host other than this one. */
 export const lacks = ({ hosts }: ServiceLook, host: string | undefined): boolean =>
   host !== undefined && hosts.some((each) => each !== host);
 
-/** Whether new tasks get another host than the published one. */
+/** Whether new tasks get a host other than the published one. */
 export const isReverted = ({ fixed, published, isIdle }: ServiceLook): boolean =>
   !isIdle && fixed !== undefined && published !== undefined && fixed !== published;

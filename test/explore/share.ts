@@ -10,12 +10,12 @@ interface Named {
   readonly config: Config;
 }
 
-/** A text that names no datastore or cache concerns all of them. */
+/** Text that does not mention any datastore or cache applies to all of them. */
 export const concerns = (text: string, { name, config }: Named): boolean =>
   text.includes(name) ||
   !Object.keys({ ...config.datastores, ...config.backups }).some((other) => text.includes(other));
 
-/** What an answer about several caches says of one. */
+/** Extracts one cache's part of the output of a multi-cache command. */
 export const shareOf = (
   ran: Ran,
   { endedAt, ...cache }: Named & Pick<Command, 'endedAt'>,
@@ -23,7 +23,7 @@ export const shareOf = (
   const [text, result] = [linesAbout(ran.text, cache), linesAbout(ran.result, cache)];
   const shown = ran.shown.filter((each) => 'clients' in each && each.datastore === cache.name);
   const share = told({ text, result, shown });
-  // A problem of another cache makes gdf exit with 1 too.
+  // gdf also exits with 1 for a problem with another cache.
   const status = ran.status === 1 && hasGoodRow(share) ? 0 : ran.status;
   return { ...share, endedAt, status, result, shared: { endedAt, status: ran.status, result: ran.text } };
 };

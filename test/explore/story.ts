@@ -9,11 +9,11 @@ import type { Offer } from './readings/offers.ts';
 import type { Quotation, Told } from './readings/reading.ts';
 import type { ServiceLook } from './services.ts';
 
-/** A command of gdf that a person ran, and what came of it. */
+/** A gdf command that an operator ran, and its result. */
 export interface Command extends Told {
   readonly line: string;
   readonly status: number;
-  /** Standard output, or the line with which the command was refused. */
+  /** Standard output, or the line with which the command was rejected. */
   readonly result: Quotation;
   readonly at: number;
   readonly endedAt: number;
@@ -21,28 +21,28 @@ export interface Command extends Told {
   readonly page?: SeenPage | undefined;
   /** The page offered it to end an outage. */
   readonly endsOutage?: boolean | undefined;
-  /** The whole answer, if the command was for several caches. The other members are then this cache's share. */
+  /** The full output, if the command covered several caches. The other members then describe only this cache's part. */
   readonly shared?: Pick<Command, 'status' | 'result' | 'endedAt'>;
-  /** Where such a command has started restores of this cache. */
+  /** The Regions in which such a command started restores of this cache. */
   readonly regionsOfRuns?: readonly string[];
 }
 
-/** A command of a page that was tried at once, as a dry run. */
+/** A command from a page that was immediately tried as a dry run. */
 export interface Tried extends Command {
   readonly page: SeenPage;
   readonly offer: Offer;
 }
 
-/** The clients of a cache under `backups` were led to another cluster. */
+/** A cutover of the clients of a cache under `backups` to another cluster. */
 interface Move {
   readonly at: number;
   /** How many keys each cluster held then. */
   readonly keys: { readonly from: number; readonly to: number };
-  /** When the oldest write was made that clients had before the move, and lack after it. */
+  /** The time of the oldest write that clients had before the cutover but not after it. */
   readonly lostSince: number | undefined;
 }
 
-/** What a cluster held when a restore had created it. */
+/** A cluster's contents right after a restore created it. */
 export interface Restored extends Contents {
   readonly at: number;
   readonly region: string;
@@ -57,7 +57,7 @@ export interface Restored extends Contents {
 export interface Task {
   readonly line: string;
   readonly at: number;
-  /** Infinity while people work on it. */
+  /** Infinity while the task is in progress. */
   until: number;
   isDone: boolean;
 }
@@ -72,7 +72,7 @@ export interface Write {
   readonly tag: string;
 }
 
-/** A write that the writer lacks. If it is later than the move, a replaced primary took it. */
+/** A write that is missing from the writer. If it is later than the cutover, a replaced primary accepted it. */
 export interface LostWrite extends Write {
   readonly movedAt: number;
 }
@@ -95,32 +95,32 @@ export interface Snapshot {
   readonly cluster?: string | undefined;
   /** The engine of that cluster, for a cache. */
   readonly runs?: Engine | undefined;
-  /** What the writer of a cache holds, if all its shards answer. */
+  /** The contents of a cache's writer, if all its shards respond. */
   readonly contents?: Contents | undefined;
-  /** The living Region in which a running restore creates the cluster. */
+  /** The live Region in which a running restore is creating the cluster. */
   readonly restoring?: string | undefined;
-  /** A switchover holds the writes back. That is no outage, but nobody can write. */
+  /** A switchover has paused writes. This is not an outage, although clients cannot write. */
   readonly isPaused?: boolean;
   readonly taking: readonly string[];
   /**
-   * The Regions to which the DNS record, and the name in front of it, lead. Undefined for any other host, such as the
-   * second cluster in the writer's Region. Empty without DNS.
+   * The Regions that the DNS record and the takeover name point to. Undefined for any other host, such as the second
+   * cluster in the writer's Region. Empty without DNS.
    */
   readonly byDns: readonly (string | undefined)[];
   readonly keys: Readonly<Record<string, number>>;
-  /** Whether any member Region could page people. */
+  /** Whether any member Region could page operators. */
   readonly canTell: boolean;
   /** The groups of clients that cannot write. */
   readonly down: readonly Group[];
   /** The Regions that can read the writer's own publication. */
   readonly informed: readonly string[];
-  /** The clients that could have been told of the writer, and do not follow it. */
+  /** The clients that could have discovered the writer but are not using it. */
   readonly astray: readonly Follower[];
-  /** A link between two living Regions is cut. Then who can write depends on where they are. */
+  /** There is a network partition between two live Regions, so whether a client can write depends on its location. */
   readonly isPartitioned: boolean;
-  /** The application at home runs, and has no path to the writer's Region. */
+  /** The application in the home Region is running but has no path to the writer's Region. */
   readonly isOutOfReach?: boolean;
-  /** A standby or a refuge is there, whatever else is wrong. */
+  /** A standby or recovery Region is available, whatever else is wrong. */
   readonly hasRefuge: boolean;
   readonly services?: readonly ServiceLook[];
 }
@@ -137,19 +137,19 @@ export interface SeenPage extends Told {
      * old primary.
      */
     readonly lossMs: number;
-    /** The part of `lossMs` in which the old primary took no writes, for example because its Region was dark. */
+    /** The part of `lossMs` in which the old primary did not accept writes, for example because its Region was down. */
     readonly idleMs: number;
-    /** The same as `lossMs`, with the writes from before an empty restart of the old primary. */
+    /** Like `lossMs`, with the writes from before an empty restart of the old primary. */
     readonly wholeLossMs: number;
     /** ARNs of the executions that were running. */
     readonly running: readonly string[];
-    /** The Regions that were dark. */
+    /** The Regions that were unreachable. */
     readonly dark: readonly string[];
-    /** How many keys the Region of the page holds. */
+    /** The number of keys in the page's Region. */
     readonly keys: number;
-    /** Whether another Region has published a higher epoch than the Region of the page. */
+    /** Whether another Region has published a higher epoch than the page's Region. */
     readonly isBehind?: boolean;
-    /** Whether the Region of the page publishes a cluster that takes writes. */
+    /** Whether the Region of the page publishes a cluster that accepts writes. */
     readonly leadsRight: boolean;
     /** The clusters that clients used in the last minutes have never been emptied. */
     readonly isUnharmed?: boolean;
@@ -165,23 +165,23 @@ export interface SeenAlert extends Omit<Alert, 'subject' | 'text'>, Told {
 export type Group = 'the parameters' | `the parameter in ${string}` | 'DNS' | 'the key';
 
 /**
- * Only the journal records what people were told. The record is lost if the journal was lost after the page, or if the
- * page was sent in the four minutes between a backup of the journal and its restore.
+ * Only the journal records which pages were sent. That record is lost if the journal was lost after the page, or if the
+ * page was sent in the four minutes between a journal backup and its restore.
  */
 export const isForgotten = ({ events }: Story, { at, region }: Pick<SeenPage, 'at' | 'region'>): boolean =>
   events.some((event) => isA(event, 'journalLost', region) && event.at > at - 4 * 60_000) ||
-  // A journal that fails cannot note the page (docs/safety.md).
+  // A failing journal cannot record the page (docs/safety.md).
   events.some(
     (event) => isA(event, 'journalFails', region) && event.at <= at + 1000 && at <= (event.until ?? event.at),
   );
 
-/** What was true of a serverless cache. */
+/** The true state of a serverless cache. */
 export interface Serverless {
-  /** AWS exports files that a backup knows. */
+  /** AWS exports files in a layout that a backup recognises. */
   readonly canExport: boolean;
-  /** It also creates a cache with all data of those files. */
+  /** AWS also creates a cache with all the data in those files. */
   readonly canLoad: boolean;
-  /** It creates a cache with some of those files, and not all. */
+  /** AWS creates a cache from only some of those files. */
   readonly loadsPart: boolean;
   /** When the cache of a restore test was first created, and when a proof was first written. */
   testedAt?: number;
@@ -192,13 +192,13 @@ export interface Serverless {
 export const isUnproven = ({ serverless }: Story, at: number): boolean =>
   serverless !== undefined && at < (serverless.provenAt ?? Infinity);
 
-/** What truly happened to one datastore or cache in one run, whatever our functions believed. */
+/** The true history of one datastore or cache in one run, regardless of what our functions observed. */
 export interface Story {
   readonly name: string;
   readonly deployment?: string | undefined;
   /** It is a cache under `backups`. */
   readonly isCache: boolean;
-  /** That cache is the copy of a datastore. Its writer is that of the datastore, and it has no clients of its own. */
+  /** The cache is a copy of a datastore. It shares the datastore's writer and has no clients of its own. */
   readonly isCopy: boolean;
   /** The clusters of the datastore behind a copy. */
   readonly members: readonly string[];
@@ -206,18 +206,18 @@ export interface Story {
   readonly hasSpares?: boolean;
   /** Only for a serverless cache. */
   readonly serverless?: Serverless | undefined;
-  /** The Region of a cache's application, if no path leads from there to the other Region. */
+  /** The Region of a cache's application, if it has no network path to the other Region. */
   readonly confinedTo?: string | undefined;
   readonly regions: readonly string[];
   readonly policy: Pick<Policy, 'persistence' | 'lossLimit' | 'approval'>;
   readonly beganAt: number;
   healedAt: number;
   endedAt: number;
-  /** Of the whole world. */
+  /** The events of the whole world. */
   readonly events: Event[];
-  /** Of one client in each Region, which follows the parameters or DNS. */
+  /** The writes of one client in each Region, which reads the parameters or uses DNS. */
   readonly writes: Write[];
-  /** Of all clients, oldest first. */
+  /** The lost writes of all clients, oldest first. */
   lost: readonly LostWrite[];
   readonly promotions: { readonly at: number; readonly to: string; until: number }[];
   readonly moves: Move[];
@@ -225,19 +225,19 @@ export interface Story {
   readonly tasks: Task[];
   readonly looks: Snapshot[];
   readonly pages: SeenPage[];
-  /** What the pager got. */
+  /** The messages that the pager received. */
   readonly alerts: SeenAlert[];
-  /** What it got about ECS services, under whichever datastore or cache. */
+  /** The pager messages about ECS services, for any datastore or cache. */
   readonly serviceAlerts?: Alert[];
   readonly commands: Command[];
   readonly tried: Tried[];
   /** When a cluster last restarted empty, by its id. */
   readonly emptiedAt: Record<string, number>;
-  /** ARNs of executions that people started. */
+  /** ARNs of executions that operators started. */
   readonly byPeople: Set<string>;
-  /** When the Region of the clients was lost because `gdf ready` had passed for an hour, and when the wait ended. */
+  /** When the clients' Region was taken down because `gdf ready` had passed for an hour, and when the wait ended. */
   trial?: { readonly at: number; readonly until: number };
-  /** What was still wrong at the end. */
+  /** The problems that remained at the end. */
   problems: readonly string[];
 }
 
@@ -247,22 +247,24 @@ export const lookEveryMs = 10_000;
 export const looksIn = ({ looks }: Story, from: number, to: number): readonly Snapshot[] =>
   looks.filter(({ at }) => at >= from && at <= to);
 
-/** The lasting faults that were in force at some moment from one time to another. */
+/** The lasting faults that were active at any point in the period. */
 export const faultsIn = ({ events }: Story, from: number, to: number): readonly Event[] =>
   events.filter(({ at, until }) => until !== undefined && at <= to && until >= from);
 
 export const hasHappened = ({ events }: Story, code: EventCode, at: number): boolean =>
   events.some((event) => event.at <= at && isA(event, code));
 
-/** Whether a service that `Reconcile` needs is down. How ElastiCache treats promotions hinders only runs. */
+/**
+ * Whether a service that `Reconcile` needs is down. Variations in how ElastiCache handles promotions affect only runs.
+ */
 export const isHindered = (story: Story, at: number): boolean =>
   faultsIn(story, at, at).some((fault) => fault.hinders && !isA(fault, 'promotionsDiffer'));
 
-/** Whether people are carrying out a rollback or a planned move. */
+/** Whether operators are carrying out a rollback or a planned move. */
 export const isAttended = ({ tasks }: Story, at: number): boolean =>
   tasks.some((task) => task.at <= at && at <= task.until);
 
-/** Whether a cache has lost no lasting key up to a time, and nobody has replaced its data. */
+/** Whether a cache has kept all its non-expiring keys up to the given time, and nobody has replaced its data. */
 export const isIntact = (story: Story, at: number): boolean =>
   [...story.moves, ...story.tasks].every((each) => each.at > at) &&
   looksIn(story, 0, at + lookEveryMs).every(({ contents }) => contents?.isWhole !== false);

@@ -2,7 +2,7 @@ import type { Explored } from './explore.ts';
 
 type Played = Pick<Explored, 'seed' | 'kinds' | 'limits'>;
 
-/** Each kind of finding and each stated limit with its seeds, and the exit status. */
+/** Summarises each kind of finding and each documented limit with its seeds, and returns the exit status. */
 export const summaryOf = (
   played: readonly Played[],
 ): { readonly lines: readonly string[]; readonly status: number } => {

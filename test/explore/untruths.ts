@@ -43,7 +43,7 @@ import {
   type Story,
 } from './story.ts';
 
-/** The false statements of a page. CloudWatch's own alarm pages are not checked. */
+/** Finds the false statements in a page. CloudWatch's own alarm pages are not checked. */
 export const untruths = (story: Story, page: SeenPage): readonly Finding[] =>
   isAlarm(page) ? [] : (story.isCache ? ofCaches : claims).flatMap((claim) => claim(story, page) ?? []);
 
@@ -62,8 +62,8 @@ const isStruckUnseen = ({ events, looks }: Story, at: number): boolean => {
 };
 
 /**
- * The page says "Clients are served", but nobody wrote within a minute of it, or nobody in the Region of the page did.
- * This is accepted if that Region published the right endpoint: its clients only had no time to reconnect.
+ * The page reports that clients can write, but no client wrote within a minute of it, or none in the page's Region did.
+ * This is accepted if that Region published the right endpoint, because its clients just had no time to reconnect.
  */
 const servedNobody: Claim = (story, page) => {
   const {
@@ -82,12 +82,14 @@ const servedNobody: Claim = (story, page) => {
     : { kind: '"served", and its own are not', text: `clients in ${region} cannot write` };
 };
 
-/** The page says "Clients are served", but a DNS name led elsewhere before it, and still does two minutes later. */
+/**
+ * The page reports that clients can write, but a DNS name pointed elsewhere before it and still does two minutes later.
+ */
 const servedWithoutDns: Claim = ({ looks, isCache }, page) => {
   const { at, region, truth } = page;
   const around = looks.filter((look) => look.at > at - 15_000 && look.at < at + 2 * MINUTE_MS);
   const isSteady = around.length > 12 && around.every(({ writer }) => writer === around[0]?.writer);
-  // DNS leads to this Region, which cannot know of a restore in a Region that does not answer it.
+  // DNS points to this Region, which cannot detect a restore in an unreachable Region.
   if (isCache && around.every(({ byDns }) => byDns[0] === region)) return undefined;
   // A Region that was lost right after its promotion has no clients.
   if (!isCache && truth.dark.includes(around[0]?.writer ?? '')) return undefined;
@@ -100,13 +102,16 @@ const servedWithoutDns: Claim = ({ looks, isCache }, page) => {
     : undefined;
 };
 
-/** The page says that the clients of the parameters can write, and for minutes they cannot, or write to a replaced primary. */
+/**
+ * The page reports that clients that read the parameters can write, but for minutes they cannot, or they write to a
+ * replaced primary.
+ */
 const servedInVain: Claim = (story, page) => {
   const { at, region } = page;
   if (!saysCanWrite(page)) return undefined;
   const around = looksIn(story, at - 1.5 * MINUTE_MS, at + 30_000);
   const text = firstLineOf(page);
-  // A Region that cannot read the writer's publication speaks of its own clients.
+  // A Region that cannot read the writer's publication reports only on its own clients.
   const isUnaware = around.some(
     ({ informed, isPartitioned, writer = region, taking }) =>
       !informed.includes(region) && (isPartitioned || (writer !== region && taking.includes(region))),
@@ -130,7 +135,7 @@ const failoverHidden: Claim = ({ pages, promotions, events, looks, writes }, pag
   const { at, region } = page;
   const ours = promotions.findLast(({ to, until }) => to === region && until <= at);
   if (!isEndOfOutage(page) || !ours || events.some((event) => isA(event, 'inConsole'))) return undefined;
-  // A promotion that ElastiCache takes back before any client has written there is no failover.
+  // A promotion that ElastiCache reverts before any client has written there is not a failover.
   const isWriter = looks.findLast((look) => look.at <= at + lookEveryMs)?.writer === region;
   if (!isWriter && !writes.some((write) => write.by === region && write.at >= ours.until && write.at <= at))
     return undefined;
@@ -151,7 +156,7 @@ const failoverToldAgain: Claim = (story, page) => {
     : undefined;
 };
 
-/** The same subject came more than four times in half an hour, from runs that no person started or approved. */
+/** The same subject was sent more than four times in half an hour, by runs that no operator started or approved. */
 const toldTooOften: Claim = ({ pages, byPeople, commands }, { at, region, subject }) => {
   const approvedAt = commands.findLast((each) => each.at < at && each.line.startsWith('gdf approve'))?.at ?? 0;
   const same = pages.filter(
@@ -165,10 +170,7 @@ const toldTooOften: Claim = ({ pages, byPeople, commands }, { at, region, subjec
   return same.length > 4 ? { kind: 'told too often', text: `${same.length} times in half an hour` } : undefined;
 };
 
-/**
- * The page says "Clients cannot write", but clients in every Region that it means wrote all the time: every two
- * seconds.
- */
+/** The page says "Clients cannot write", but clients in every Region that it covers kept writing every two seconds. */
 const failedNobody: Claim = ({ writes, regions }, page) => {
   const { at } = page;
   const claim = saysUnserved(page);
@@ -181,9 +183,9 @@ const failedNobody: Claim = ({ writes, regions }, page) => {
 };
 
 /**
- * The page says that all data which the old primary held at some time is here, but keys are missing. This is accepted
- * if a primary restarted empty since then, because replication deletes the keys here too. After a promotion that was
- * taken back, that is another cluster than the one that held the data.
+ * The page reports that all data that the old primary had at some time was replicated, but keys are missing. This is
+ * accepted if a primary has since restarted empty, because replication then deletes the keys here too. After a reverted
+ * promotion, that primary is not the cluster that had the data.
  */
 const keptNothing: Claim = (story, page) => {
   const { looks, emptiedAt } = story;
@@ -199,10 +201,10 @@ const keptNothing: Claim = (story, page) => {
 };
 
 /**
- * A failover page states a wrong loss. The stated loss may be too small by `lossLimit` and three minutes if replication
- * broke shortly before the primary did (docs/safety.md). It may be too great if the old primary came back before it was
- * demoted, because it then still delivers its writes. It may also be greater if the journal lost readings, or
- * if the Region was dark itself and the page says that the loss may be far smaller.
+ * A failover page reports the wrong loss. It may understate the loss by `lossLimit` plus three minutes if replication
+ * broke shortly before the primary did (docs/safety.md). It may overstate the loss if the old primary recovered before
+ * it was demoted, because its writes are then still replicated. It may also overstate the loss if the journal lost
+ * readings, or if the Region was itself down and the page says that the loss may be far smaller.
  */
 const lossToldWrong: Claim = (story, page) => {
   const { at, region } = page;
@@ -214,7 +216,7 @@ const lossToldWrong: Claim = (story, page) => {
   if (toldMs < lossMs - idleMs - policy.lossLimit * 1000 - 3 * MINUTE_MS) return { kind: 'loss told too small', text };
   const isBack = healedAt <= at && healedAt > (promotions.findLast((each) => each.at <= at)?.at ?? at);
   const isForgetful = events.some((event) => isA(event, 'journalFails', region) || isA(event, 'journalLost', region));
-  // A primary Region with a stale secret writes no heartbeats, and a dark Region reads none.
+  // A primary Region with a stale secret does not write heartbeats, and a Region that is down does not read them.
   const wasBlind = events.some((event) => isA(event, 'rotation') || isA(event, 'dark', region));
   if (wasBlind && mayOverestimate(page)) return undefined;
   const unseenMs = 2 * MINUTE_MS + (isForgetful ? maxUnseenMs : 0);
@@ -242,8 +244,9 @@ const outageToldTooLong: Claim = ({ writes }, page) => {
 };
 
 /**
- * The page says "HELD, nothing changed" shortly after a successful failover, or while a request for approval is open.
- * Runs that people started or just answered may say so. A run that people start later replaces the run that asks.
+ * The page says "HELD, nothing changed" shortly after a successful failover or while an approval request is open. This
+ * is allowed for runs that an operator started or just responded to. A later manual run replaces the run that is
+ * waiting for approval.
  */
 const heldBesides: Claim = (story, page) => {
   const { pages, looks, events, writes, byPeople, policy } = story;
@@ -257,11 +260,12 @@ const heldBesides: Claim = (story, page) => {
   const lately = looks.filter((look) => look.at <= at && look.at > at - MINUTE_MS);
   const success = before(isFailover);
   const elsewhere = pages.findLast((other) => other.region !== region && other.at < at && isFailover(other));
-  // Only if clients here still reach the new primary: the link to its Region may be down.
+  // This applies only if local clients can still reach the new primary, because the link to its Region may be down.
   const isServing = writes.some(
     (write) => write.by === elsewhere?.region && write.from === region && write.at <= at && write.at > at - 15_000,
   );
-  // A Region says truly that it does not know if our login is refused, or if no API confirms the new primary's address.
+  // A Region correctly reports the state as unknown if our credentials are rejected, or if no API confirms the new
+  // primary's address.
   const isUnconfirmed = faultsIn(story, at, at).some((fault) => isA(fault, 'elasticacheFails', elsewhere?.region));
   const isBlind = isBlindByLogin(page) || (isUnconfirmed && saysUnknown(page));
   // A primary that has lost a shard still takes some writes.
@@ -284,11 +288,12 @@ const heldBesides: Claim = (story, page) => {
   const asks = question && executionIn(question);
   const isOpen = asks !== undefined && asks !== execution && truth.running.includes(asks);
   const askedAt = question?.at ?? at;
-  // The request no longer counts if people acted otherwise, the journal was lost, or the outage was over meanwhile.
+  // The request is obsolete if an operator took another action, the journal was lost, or the outage ended in the
+  // meantime.
   const isReplaced =
     events.some(
       (event) =>
-        // A journal is restored four minutes after that was announced.
+        // A journal is restored four minutes after the act begins.
         event.at + (isA(event, 'journalRestored') ? 4 * MINUTE_MS : 0) > askedAt &&
         (isA(event, 'takenOver') || isA(event, 'journalLost', region)),
     ) || pages.some((page) => page.region === region && page.at > askedAt && page.at < at && isGood(page));
@@ -297,7 +302,10 @@ const heldBesides: Claim = (story, page) => {
     : undefined;
 };
 
-/** The page says that data is lost, or doubts a backup, and keys have only expired. Or clients were moved to fewer keys. */
+/**
+ * The page reports data loss or a suspect backup, although keys only expired or clients were moved to a cluster with
+ * fewer keys.
+ */
 const lostNothing: Claim = (story, page) => {
   if (leavesCauseOpen(page) && hasHappened(story, 'keysExpire', page.at)) return undefined;
   return ((isDataLoss(page) || doubtsBackup(page)) && isIntact(story, page.at)) ||
@@ -306,7 +314,7 @@ const lostNothing: Claim = (story, page) => {
     : undefined;
 };
 
-/** Keys are lost, and the page names a cause that they did not have. A serverless cache has no node that could restart. */
+/** Keys were lost, but the page gives the wrong cause. A serverless cache has no node that could restart. */
 const wrongCause: Claim = (story, page) => {
   if (!isDataLoss(page) || leavesCauseOpen(page) || lostNothing(story, page)) return undefined;
   if (statesRestart(page))
@@ -318,7 +326,10 @@ const wrongCause: Claim = (story, page) => {
     : { kind: '"lost keys without a restart", and nobody flushed', text: 'nobody has flushed the cache' };
 };
 
-/** The page says that a restored cluster is unfit, although AWS has loaded it, and nothing has befallen it or its login. */
+/**
+ * The page reports that a restored cluster is unusable, although AWS loaded it and nothing has happened to it or its
+ * credentials.
+ */
 const failedSoundRestore: Claim = (story, page) => {
   const { at, region } = page;
   if (!statesBadRestore(page) || story.serverless?.canLoad === false) return undefined;
@@ -331,7 +342,7 @@ const failedSoundRestore: Claim = (story, page) => {
   return isHarmed ? undefined : { kind: 'a sound restore fails', text: 'the cluster has all data of its backup' };
 };
 
-/** The page says that clients cannot write, and for a minute they could. */
+/** The page reports that clients cannot write, although they could for a minute. */
 const contraryToClients: Claim = (story, page) => {
   const around = looksIn(story, page.at - MINUTE_MS, page.at + 30_000);
   return saysUnserved(page) && around.every((look) => !look.down[0] && !look.isPartitioned)
@@ -339,17 +350,20 @@ const contraryToClients: Claim = (story, page) => {
     : undefined;
 };
 
-/** People are asked to promote a Region that has taken writes for a minute. Only the API shows a promotion by hand. */
+/**
+ * Approval is requested to promote a Region that has accepted writes for a minute. A manual promotion is visible only
+ * through the API.
+ */
 const askedAgain: Claim = (story, { at, region, ...page }) =>
   asksToPromote(page) &&
   !story.events.some((each) => each.at < at && isA(each, 'promotedByHand', region)) &&
-  // ElastiCache may have given the role to a Region that takes no writes yet.
+  // ElastiCache may have assigned the role to a Region that does not accept writes yet.
   !story.promotions.some((each) => each.to !== region && each.at < at && each.until > at) &&
   looksIn(story, at - MINUTE_MS, at).every(({ writer }) => writer === region)
     ? { kind: 'asked to promote the primary', text: `${region} takes writes` }
     : undefined;
 
-/** The page blames the login, and no password has changed. */
+/** The page blames the credentials, although no password has changed. */
 const blamesLogin: Claim = ({ events }, page) =>
   blamesTheLogin(page) && !events.some((event) => isA(event, 'rotation'))
     ? { kind: '"rejects the credentials", and they are correct', text: 'a command is forbidden' }

@@ -1,9 +1,9 @@
-/** A worker process: plays its seeds, and sends what it finds. */
+/** A worker process that runs its seeds and sends back the findings. */
 import { explore } from './explore.ts';
 import type { World } from './play.ts';
 
 export interface Share extends Omit<World, 'shape'> {
-  /** Seeds take them in turn. */
+  /** The shapes, which the seeds use in turn. */
   readonly shapes: readonly World['shape'][];
   readonly seeds: readonly number[];
   readonly shrinks: number;

@@ -10,15 +10,20 @@ import type { Shape, Stage } from '../stage/stage.ts';
 import { stageOf } from '../stage/stage-of.ts';
 import { type Answers, giveAnswers } from './answers.ts';
 
-/** What the search needs besides the stage: the links from a client's Region, connections over them, pages as data, and S3. */
+/**
+ * The search's additions to the stage: the links from a client's Region, connections over them, pages as data, and S3.
+ */
 export type Wires = Pick<SimulatedWorld, 'network' | 'redis' | 'pages' | 'services'>;
 
 const START = Date.parse('2026-11-23T08:00:00Z');
 const limits = { untilMs: START + 48 * 3_600_000 };
-/** The sequence holds all that differs between stories. */
+/** Everything that differs between stories is in the sequence. */
 const seed = 1;
 
-/** Plays in a settled world, under virtual time, and returns the run's record. Rejects if `play` or one of its delayed actions fails. */
+/**
+ * Runs in a settled world, under virtual time, and returns the run's record. Rejects if `play` or one of its delayed
+ * actions fails.
+ */
 export const inWorld = async (
   { shape, answers, ...setting }: Setting & { readonly shape: Shape; readonly answers?: Answers | undefined },
   play: (stage: Stage, wires: Wires) => Promise<void>,

@@ -9,10 +9,7 @@ import type { Entry } from '../../sandbox/history.ts';
 export const places = { home: 'us-east-1', heir: 'us-west-2', witness: 'eu-west-1', third: 'eu-central-1' } as const;
 type Part = keyof typeof places;
 
-/**
- * A call of one of our functions: which function makes it in which Region, and which operation of which Region it
- * calls.
- */
+/** A call site: the function that makes the call and its Region, and the target operation and its Region. */
 export interface Site {
   /** The name of the handler, which is also the name of the state. */
   readonly function: string;
@@ -26,7 +23,7 @@ export interface Site {
 export const describeSite = ({ function: name, at, service, operation, to }: Site): string =>
   `${name}@${at} ${service}:${operation} ${to}`;
 
-/** The different call sites in a history, by their text, in the order of the first call. */
+/** Returns the distinct call sites in a history, keyed by their text, in order of first call. */
 export const sitesIn = (entries: readonly Entry[], handlers: readonly string[]): ReadonlyMap<string, Site> => {
   const sites = new Map<string, Site>();
   const known = new Map<string, string>();

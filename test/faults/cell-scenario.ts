@@ -6,7 +6,7 @@ import { type Cell, describeCell, ruleOf } from './cell.ts';
 import { type Flow, flows, isPublished } from './flows.ts';
 
 const minuteMs = 60_000;
-/** Long enough for every step of a flow to meet the fault. */
+/** Long enough for every step of a flow to hit the fault. */
 const STRIKES_MS = 4 * minuteMs;
 /**
  * A fault that never heals, and prevents a failover, lasts this long. By then a missing page counts as silence (L1).
@@ -20,8 +20,8 @@ const TURN_MS = 65_000;
 const PUBLISHED_WITHIN_MS = 20 * minuteMs;
 
 /**
- * A cell as a scenario: its flow begins, its fault strikes and heals, and then the flow must complete. `onYes` is
- * called for each approval that people give.
+ * Builds the scenario for a cell: the flow begins, the fault is injected and healed, and the flow must then complete.
+ * `onYes` is called for each approval.
  */
 export const scenarioOf = (cell: Cell, onYes: () => void): Scenario => {
   const { isDone = isPublished, begin, mend, ...setting }: Flow = flows[cell.flow];
@@ -52,8 +52,8 @@ export const scenarioOf = (cell: Cell, onYes: () => void): Scenario => {
 };
 
 /**
- * Waits until every step of the flow has had the chance to meet the fault. If only a step of the run can meet it, one
- * turn of all schedules after the end of the flow is enough, because nothing calls the step any more.
+ * Waits until every step of the flow has had a chance to hit the fault. If only a workflow step can hit it, one cycle
+ * of all schedules after the flow ends is enough, because nothing calls that step again.
  */
 const everyStepIsStruck = async (
   stage: Stage,
@@ -73,19 +73,19 @@ const everyStepIsStruck = async (
 };
 
 /**
- * A limit of docs/safety.md: no run promotes for an hour after a separation that may have been called. These faults keep
- * the call from ElastiCache, and the function cannot know that.
+ * A limit in docs/safety.md: no run promotes for an hour after a separation that may have been requested. These faults
+ * stop the call from reaching ElastiCache, which the function cannot detect.
  */
 const mayBeSeparating = ({ site, fault }: Cell): boolean =>
   site.operation === 'DisassociateGlobalReplicationGroup' && fault.kind.endsWith('-before');
 
-/** A dark Region neither calls nor answers. A fault there is only met once the Region is back. */
+/** A Region that is down neither sends nor receives calls, so a fault there is hit only once it recovers. */
 const needsHome = ({ site }: Cell): boolean => site.at === 'home' || (ticks(site.function) && site.to === 'home');
 
 /**
- * The looks of `Probe` limit the possible loss. If such looks, or their readings of a cache, are missing around the
- * outage, the possible loss is unknown and people are asked. No other fault may lead to a request for approval after it
- * has healed, except in the default configuration, which always asks.
+ * `Probe` checks bound the possible loss. If checks or their cache readings are missing around the outage, the loss is
+ * unknown and approval is requested. No other fault may cause an approval request after it has healed, except in the
+ * default configuration, which always requires approval.
  */
 const mayAsk = ({ flow, site: { function: name, service, operation } }: Cell): boolean =>
   flow === 'default' || flow === 'noWitness' || name === 'Probe' || service === 'redis' || operation === 'A';

@@ -8,9 +8,9 @@ export interface Cell {
   readonly site: Site;
   readonly fault: Fault;
   /**
-   * `heals`: the fault strikes every call until it is healed some minutes later, and a crash strikes once. Then the
-   * primary must be published without help. `never`: the fault strikes until the end, while everything else is healed.
-   * Then every promise must hold, and the Regions must agree or people must be paged.
+   * `heals`: the fault affects every call until it is healed a few minutes later, or once if it is a crash. The primary
+   * must then be published without intervention. `never`: the fault lasts until the end while everything else is
+   * healed. Every guarantee must then hold, and the Regions must converge or a page must be sent.
    */
   readonly ends: 'heals' | 'never';
 }

@@ -3,9 +3,9 @@ import type { Site } from './call-site.ts';
 
 /** Longer than the deadline of most AWS calls, but shorter than the timeout of every function. */
 const SLOW_MS = 2_500;
-/** Shorter than the deadline of one Redis command, but two such delays exceed the deadline of a look. */
+/** Shorter than the deadline of one Redis command, but two such delays exceed the deadline of a check. */
 const SLOW_REDIS_MS = 900;
-/** Older than the interval in which a run polls, and than two heartbeats. */
+/** Older than a run's polling interval and two heartbeats. */
 const STALE_MS = 20_000;
 /** A resolver may cache an answer for longer than its TTL. */
 const STALE_NAME_MS = 300_000;

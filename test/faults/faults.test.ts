@@ -4,17 +4,17 @@ import { cellsOf } from './plan.ts';
 import { playCell } from './play-cell.ts';
 import { partOf, sampleOf } from './sample.ts';
 
-/** Cells that once revealed a bug in the product, or that need extra steps so that the fault is met. */
+/** Cells that once revealed a product bug, or that need extra steps to hit the fault. */
 const always = [
-  // If INFO is refused, the possible loss is unknown, and people are paged while this lasts.
+  // If INFO is rejected, the possible loss is unknown, and operators are paged while this lasts.
   'automatic never: TouchCache@heir redis:INFO heir err',
-  // A dark Region makes no calls, so it is brought back first.
+  // A Region that is down does not make calls, so it is brought back first.
   'automatic heals: Reconcile@home ssm:PutParameter home deny',
-  // The run that failed must withdraw its question, and a later run must ask again.
+  // The failed run must withdraw its approval request, and a later run must send a new one.
   'ladder heals: RequestSeparation@heir sns:Publish heir reset',
 ];
 
-test('eight calls of a failover, each with one fault, break no promise', async () => {
+test('eight calls of a failover, each with one fault, violate no guarantee', async () => {
   const cells = await cellsOf(['automatic', 'ladder']);
   const chosen = new Set([
     ...cells.filter((cell) => always.includes(describeCell(cell))),

@@ -1,11 +1,11 @@
 import { forgetEverything } from '../scenarios/first-day.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 
-/** A way from an outage or a request to a published primary. Faults are tried at its calls. */
+/** A path from an outage or request to a published primary. Faults are injected at its calls. */
 export interface Flow extends Pick<Scenario, 'shape' | 'policy'> {
   /**
-   * Begins the flow. It is called again after the fault has healed, as people would act again, so it must do no harm
-   * then.
+   * Starts the flow. It is called again after the fault has healed, as an operator would retry, so it must be safe to
+   * repeat.
    */
   readonly begin: (stage: Stage) => Promise<void>;
   /** Whether the flow is complete. @default the Region that takes over is published */
@@ -14,13 +14,13 @@ export interface Flow extends Pick<Scenario, 'shape' | 'policy'> {
   readonly mend?: (stage: Stage) => void;
 }
 
-/** The primary Region goes dark. Route 53's control plane stays up, so that each of its calls is made. */
+/** The primary Region goes down. Route 53's control plane stays up, so that each of its calls is made. */
 const loseThePrimary = ({ network, primary }: Stage): void => {
   network.route53('up');
   network.blackout(primary);
 };
 
-/** What `gdf init` writes: the primary Region goes dark, and people approve when they are asked. */
+/** The configuration that `gdf init` writes: the primary Region goes down, and an operator approves on request. */
 const byDefault: Flow = {
   shape: 'default',
   begin: async (stage) => {
@@ -36,7 +36,7 @@ const approveEveryRequest = ({ after, people, preferred }: Stage): void => {
     after(turn * 30_000, () => people.approve(preferred).catch(() => {}));
 };
 
-/** The primary Region goes dark, and no person acts. */
+/** The primary Region goes down, and no person acts. */
 const automatic: Flow = {
   begin: async (stage) => {
     if (!isPublished(stage)) loseThePrimary(stage);
@@ -44,8 +44,8 @@ const automatic: Flow = {
 };
 
 /**
- * The primary Region goes dark, and nobody answers the request for approval. A person starts a run. On the second
- * attempt, the person uses the request that the first page offers, and a second person approves if that is needed.
+ * The primary Region goes down, and nobody answers the approval request. An operator starts a run. On the second
+ * attempt, the operator uses the request that the first page offers, and a second person approves if that is needed.
  */
 const manual: Flow = {
   policy: { automation: 'approve' },
@@ -58,7 +58,7 @@ const manual: Flow = {
     const held = see.pages(preferred).findLast(({ detail }) => String(detail?.subject).startsWith('HELD'));
     const offered = /^\{"datastore".*\}$/m.exec(String(held?.detail?.message))?.[0];
     const request = { reason: 'nobody answers', ...JSON.parse(offered ?? '{}'), requestedBy: 'ada' };
-    // AWS may refuse the call of a person too. The person then tries again later.
+    // AWS may reject the call of an operator too. The operator then tries again later.
     await people.start(preferred, request).catch(() => {});
     if (offered === undefined) return;
     await advance(30_000);
@@ -68,14 +68,14 @@ const manual: Flow = {
   },
 };
 
-/** Without an outage, a person promotes the other Region in the console, and `Reconcile` adopts it. */
+/** Without an outage, an operator promotes the other Region in the console, and `Reconcile` adopts it. */
 const reconcile: Flow = {
   begin: async ({ people, preferred, see }) => {
     if (see.writer() !== preferred) await people.promote(preferred);
   },
 };
 
-/** The promotion never ends, and people approve every request. As the last resort, the Region is separated. */
+/** The promotion never ends, and operators approve every request. As the last resort, the Region is separated. */
 const lastResort: Flow = {
   policy: { separation: 'approve', promotion: 30 },
   begin: async (stage) => {
@@ -89,7 +89,7 @@ const lastResort: Flow = {
   },
 };
 
-/** ElastiCache refuses every promotion while the primary is dark, so each run ends in `AskForHelp`. */
+/** ElastiCache rejects every promotion while the primary is unreachable, so each run ends in `AskForHelp`. */
 const help: Flow = {
   begin: async (stage) => {
     stage.elasticache.behaviour.failoverWhilePrimaryDark = 'refused';
@@ -105,7 +105,7 @@ const caches: Flow = {
   mend: ({ caches, primary }) => caches.restart(primary),
 };
 
-/** The worlds, by their histories, that were already reset. One reset is enough. */
+/** The worlds that have already been reset, identified by their histories. One reset is enough. */
 const forgotten = new WeakSet<Stage['history']>();
 
 /** Nothing was ever published: the primary publishes itself, and the other Region copies it. */
@@ -120,9 +120,9 @@ const first: Flow = {
     see.record() === see.published(primary)?.primary,
 };
 
-/** People start a run again if it held or failed, until the flow is complete. */
+/** Operators start a run again if it held or failed, until the flow is complete. */
 const startAgain = async (stage: Stage, isDone: () => boolean, start: () => Promise<unknown>): Promise<void> => {
-  // AWS may refuse the call of a person too.
+  // AWS may reject the call of an operator too.
   const again = async (): Promise<void> => {
     const isAtWork = stage.see.executions().some(({ status }) => status === 'RUNNING');
     if (!isDone() && !isAtWork) await start().catch(() => {});
@@ -131,7 +131,7 @@ const startAgain = async (stage: Stage, isDone: () => boolean, start: () => Prom
   for (let turn = 1; turn <= 4; turn++) stage.after(turn * 90_000, again);
 };
 
-/** Without an outage, people start a switchover. */
+/** Without an outage, operators start a switchover. */
 const switchover: Flow = {
   begin: (stage) =>
     startAgain(
@@ -147,9 +147,7 @@ const isHome = ({ see, primary }: Stage): boolean =>
 const wasJudged = ({ see, preferred }: Stage): boolean =>
   see.pages(preferred).some(({ detail }) => String(detail?.subject).startsWith('GAME DAY'));
 
-/**
- * A game day: the primary moves to the other Region and back. If the game day ends early, people lead the primary home.
- */
+/** A game day: the primary moves to the other Region and back. If it ends early, an operator fails back. */
 const gameDay: Flow = {
   shape: 'game-days',
   begin: (stage) => {
@@ -166,7 +164,10 @@ const gameDay: Flow = {
   isDone: (stage) => isHome(stage) && wasJudged(stage),
 };
 
-/** People back a cache up, restore it while its Region serves clients, and then lead them to the restored one. */
+/**
+ * An operator backs up a cache, restores it while its Region is healthy, and then moves the clients to the restored
+ * cluster.
+ */
 const restore: Flow = {
   shape: 'backups',
   begin: (stage) => {
@@ -188,7 +189,7 @@ const restore: Flow = {
   isDone: (stage) => hasTold(stage, 'CLIENTS MOVED'),
 };
 
-/** The Region of a cache is lost, and people restore its backup in the other one. */
+/** The Region of a cache is lost, and operators restore its backup in the other one. */
 const lostCache: Flow = {
   shape: 'backups',
   begin: async (stage) => {
@@ -254,6 +255,6 @@ export type FlowName = keyof typeof flows;
 export const isPublished = ({ see, preferred }: Stage): boolean => {
   const published = see.published(preferred);
   if (published?.primaryRegion !== preferred) return false;
-  // A Region that left its Global Datastore takes writes independently.
+  // A Region that left its Global Datastore accepts writes independently.
   return published.separated === true || see.writer() === preferred;
 };

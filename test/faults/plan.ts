@@ -24,12 +24,12 @@ const tried: Partial<Readonly<Record<FlowName, RegExp>>> = {
 /** On a game day, home takes over in the same way as the other Region does in a switchover. */
 const isMirrored = (flow: FlowName, { at }: Site): boolean => flow === 'gameDay' && at === 'home';
 
-/** In these flows the home Region stays up, so its functions can meet faults that heal. */
+/** In these flows the home Region stays up, so its functions can hit faults that heal. */
 const inCalm: readonly FlowName[] = ['reconcile', 'switchover', 'gameDay', 'restore'];
 
 /**
- * All cells: every call of the flows with every fault that is tried there, which heals or never heals. Each flow is
- * played once to find its calls.
+ * All cells: every call of the flows with every fault that is tried there, which heals or never heals. Each flow is run
+ * once to find its calls.
  */
 export const cellsOf = async (names = Object.keys(flows) as readonly FlowName[]): Promise<readonly Cell[]> => {
   const cells: Cell[] = [];
@@ -48,13 +48,16 @@ export const cellsOf = async (names = Object.keys(flows) as readonly FlowName[])
 };
 
 /**
- * A dark Region sends nothing to caches or resolvers, so a fault that heals before the Region is back would strike no
- * message.
+ * A Region that is down sends nothing to caches or resolvers, so a fault that heals before it recovers would not affect
+ * any message.
  */
 const endsOf = ({ service, at }: Site, flow: FlowName): readonly Cell['ends'][] =>
   isNonAws(service) && at === 'home' && !inCalm.includes(flow) ? ['never'] : ['heals', 'never'];
 
-/** The calls of a flow that a fault can meet, by their text: those that arrive after the flow has begun. */
+/**
+ * The calls in a flow that can hit a fault, keyed by their text. These are the calls that arrive after the flow has
+ * begun.
+ */
 const sitesOf = async (name: FlowName, flow: Flow): Promise<ReadonlyMap<string, Site>> => {
   const { isDone = isPublished, begin, mend, ...setting } = flow;
   let beganAt = 0;

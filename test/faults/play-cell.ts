@@ -11,15 +11,15 @@ export interface CellResult {
   readonly flow: string;
   readonly ends: Cell['ends'];
   readonly faults: readonly string[];
-  /** How many calls met the fault. If none did, the cell proves nothing. */
+  /** How many calls hit the fault. If none did, the cell proves nothing. */
   readonly met: readonly number[];
   /** Everything that was wrong, one line each. */
   readonly problems: readonly string[];
-  /** Whether the flow asked people after the fault had healed, and somebody approved (L1). */
+  /** Whether the flow requested and received approval after the fault had healed (L1). */
   readonly byAYes: boolean;
 }
 
-/** Plays one cell in the simulation. */
+/** Runs one cell in the simulation. */
 export const playCell = async (cell: Cell, seed: number): Promise<CellResult> => {
   const { flow, fault, ends } = cell;
   let isApproved = false;

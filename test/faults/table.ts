@@ -1,8 +1,8 @@
 import type { CellResult } from './play-cell.ts';
 
 /**
- * The number of cells, of cells that met their fault, of cells that needed an approval, and of cells with violations.
- * They are grouped by flow and end, and then by fault.
+ * Counts all cells, and those that hit their fault, needed approval or had violations. They are grouped by flow and
+ * ending, and then by fault.
  */
 export const tableOf = (results: readonly CellResult[]): readonly string[] => [
   row(['flow', 'ends'], 'cells', 'met', 'approved', 'violations'),

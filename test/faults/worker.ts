@@ -1,4 +1,4 @@
-/** A worker process: plays cells one after the other, and sends each result. */
+/** A worker process: runs cells one after the other, and sends each result. */
 import type { Cell } from './cell.ts';
 import { playCell } from './play-cell.ts';
 

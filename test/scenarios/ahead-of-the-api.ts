@@ -16,12 +16,12 @@ const mustNotPage = (stage: Stage, words: RegExp): void => {
   if (page) throw new Error(`people were paged: ${page.detail?.subject}`);
 };
 
-/** The promoted cache takes writes long before ElastiCache's API shows the new roles. */
+/** The promoted cache accepts writes long before ElastiCache's API shows the new roles. */
 export const aheadOfTheApi: readonly Scenario[] = [
   {
     name: 'writes-long-before-the-roles',
     about:
-      'The API shows the roles after 12 minutes, and the old primary returns before: the new one is published at its first write, and stays.',
+      'The API reports the roles after 12 minutes, and the old primary recovers before then: the new primary is published on its first write and stays published.',
     play: async (stage) => {
       slowRoles(stage);
       losePrimary(stage);
@@ -41,7 +41,7 @@ export const aheadOfTheApi: readonly Scenario[] = [
   {
     name: 'writes-before-the-roles-and-the-run-is-stopped',
     about:
-      'Somebody stops the run after its call: Reconcile publishes the cache that takes writes, before the roles show.',
+      'Someone stops the run after its promotion call: Reconcile publishes the cache that accepts writes before the API reports the roles.',
     play: async (stage) => {
       slowRoles(stage, 5 * minute);
       losePrimary(stage);
@@ -54,7 +54,8 @@ export const aheadOfTheApi: readonly Scenario[] = [
   },
   {
     name: 'writes-before-the-roles-with-three-regions',
-    about: 'With a third member, the publication waits for the roles. Nobody is asked to promote that Region again.',
+    about:
+      'With a third member, publishing waits for the roles, and approval is not requested for a second promotion of that Region.',
     shape: 'three',
     play: async (stage) => {
       slowRoles(stage);
@@ -70,7 +71,7 @@ export const aheadOfTheApi: readonly Scenario[] = [
   {
     name: 'switchover-taken-back-after-the-first-writes',
     about:
-      'ElastiCache keeps the old primary after the new one was published: people are woken, and clients are led back.',
+      'ElastiCache keeps the old primary after the new one was published: an incident opens, and clients are pointed back.',
     play: async (stage) => {
       stage.elasticache.behaviour.promotion = 'taken-back';
       await stage.people.start(stage.preferred, { mode: 'switchover' });

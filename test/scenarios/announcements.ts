@@ -6,7 +6,8 @@ export const announcements: readonly Scenario[] = [
   ...(['two', 'shards'] as const).map(
     (shape): Scenario => ({
       name: `key-follows-at-once-${shape}`,
-      about: 'The key follows the parameter within two seconds, although Route 53 hangs and no health check runs.',
+      about:
+        'The key is updated within two seconds of the parameter, although Route 53 hangs and no health check runs.',
       shape,
       profile: 'fast',
       play: async (stage) => {
@@ -37,7 +38,7 @@ export const announcements: readonly Scenario[] = [
   {
     name: 'key-ahead-of-the-parameter',
     about:
-      'The key names the secondary under an epoch ahead of the clock: Reconcile overrules it, and the next failover overrules that epoch too.',
+      'The key points to the secondary with an epoch ahead of the clock: Reconcile overwrites it, and the next failover also exceeds that epoch.',
     play: async (stage) => {
       stage.caches.overwriteKey(stage.primary, '4000000000 us-west-2');
       await untilKey(stage, { value: '4000000001 us-east-1', within: 90 * second });
@@ -51,7 +52,7 @@ export const announcements: readonly Scenario[] = [
   {
     name: 'key-at-the-last-counter',
     about:
-      'The key names the primary under the last counter. People are paged while all is well, the key follows a failover, and the command of the runbook ends the problem.',
+      "The key points to the primary with the maximum counter: this is paged before any outage, a failover still updates the key, and the runbook's command resolves the problem.",
     play: async (stage) => {
       const { caches, preferred: region } = stage;
       caches.overwriteKey(stage.primary, '999999999999 us-east-1');
@@ -67,7 +68,8 @@ export const announcements: readonly Scenario[] = [
   },
   {
     name: 'key-set-by-hand-on-an-isolated-primary',
-    about: 'A primary that reaches no other Region may have been replaced, so it leaves a higher key alone, and pages.',
+    about:
+      'A primary that cannot reach any other Region may have been replaced, so it pages and leaves a key with a higher epoch unchanged.',
     policy: { automation: 'approve' },
     play: async (stage) => {
       stage.network.blackout(stage.preferred);
@@ -80,7 +82,7 @@ export const announcements: readonly Scenario[] = [
   {
     name: 'key-not-written-in-a-failover',
     about:
-      'PublishParameters cannot reach the cache: the run says that clients of the key have not moved, and they do.',
+      'PublishParameters cannot reach the cache: the run reports that clients that follow the key have not moved, and they move later.',
     profile: 'economy',
     play: async (stage) => {
       const { preferred: region } = stage;

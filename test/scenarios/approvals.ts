@@ -8,7 +8,10 @@ const loseAndBeAsked = async (stage: Stage): Promise<void> => {
   await untilAsked(stage);
 };
 
-/** People are asked about a lost Region. It returns and serves its clients for ten minutes, and replicates nothing. */
+/**
+ * Approval is requested for a failed Region. The Region then recovers and serves its clients for ten minutes without
+ * replicating.
+ */
 const returnWhileAsked = async (stage: Stage): Promise<void> => {
   const { network, primary, preferred } = stage;
   await loseAndBeAsked(stage);
@@ -17,14 +20,14 @@ const returnWhileAsked = async (stage: Stage): Promise<void> => {
   await stage.advance(10 * minute);
 };
 
-/** All guards that hold the move of a healthy primary. */
+/** All guards that block the failover of a healthy primary. */
 const everything = ['DataStillArriving', 'TooFewConfirmations', 'NotPersistent', 'DataUnknown', 'LossAboveLimit'];
 
-/** Requests for approval that people answer, decline, ignore or answer twice. */
+/** Approval requests that are approved, declined, ignored or answered twice. */
 export const approvals: readonly Scenario[] = [
   {
     name: 'approval-declined',
-    about: 'People decline: nothing is promoted, and they are not asked again at once.',
+    about: 'An operator declines: nothing is promoted, and approval is not requested again immediately.',
     policy,
     play: async (stage) => {
       await loseAndBeAsked(stage);
@@ -35,7 +38,7 @@ export const approvals: readonly Scenario[] = [
   },
   {
     name: 'approval-expired-and-asked-again',
-    about: 'Nobody answers the first request: it expires, people are asked again, and that answer counts.',
+    about: 'The first approval request expires unanswered: approval is requested again, and that response is accepted.',
     policy,
     play: async (stage) => {
       await loseAndBeAsked(stage);
@@ -49,7 +52,7 @@ export const approvals: readonly Scenario[] = [
   {
     name: 'approval-late',
     about:
-      'People approve after the request has expired and the outage has ended: the answer is refused, and nothing is promoted.',
+      'An operator approves after the request has expired and the outage has ended: the response is rejected, and nothing is promoted.',
     policy: { automation: 'approve', approval: 120 },
     play: async (stage) => {
       await loseAndBeAsked(stage);
@@ -64,7 +67,7 @@ export const approvals: readonly Scenario[] = [
   {
     name: 'approval-after-the-region-served-again',
     about:
-      'Without a path or a client alarm, people approve a small loss after the Region has served clients again: nothing is promoted.',
+      'Without a network path or a client alarm, an operator approves a small loss after the Region has resumed serving clients: nothing is promoted.',
     shape: 'default',
     profile: 'economy',
     policy,
@@ -77,7 +80,8 @@ export const approvals: readonly Scenario[] = [
   },
   {
     name: 'approval-after-the-region-served-and-was-lost-again',
-    about: 'The same, but the Region is lost again: people are asked anew, and the minutes in between count as loss.',
+    about:
+      'The Region recovers during an approval request and then fails again: approval is requested again, and the minutes in between count as loss.',
     shape: 'default',
     profile: 'economy',
     policy,
@@ -92,7 +96,7 @@ export const approvals: readonly Scenario[] = [
   },
   {
     name: 'approval-given-twice',
-    about: 'Two people answer the same request: it counts once.',
+    about: 'Two operators respond to the same request: only one response counts.',
     policy,
     play: async (stage) => {
       await loseAndBeAsked(stage);
@@ -106,7 +110,7 @@ export const approvals: readonly Scenario[] = [
   },
   {
     name: 'approval-for-an-epoch-that-was-taken',
-    about: 'A higher epoch is published elsewhere before people approve: the answer no longer counts.',
+    about: 'A higher epoch is published elsewhere before an operator approves: the approval is no longer valid.',
     shape: 'three',
     policy,
     play: async (stage) => {
@@ -125,7 +129,7 @@ export const approvals: readonly Scenario[] = [
   {
     name: 'approval-after-the-primary-is-back',
     about:
-      'People approve when the primary has been back for a minute: the evidence is read again, and nothing is promoted.',
+      'An operator approves a minute after the primary has recovered: the evidence is checked again, and nothing is promoted.',
     policy,
     play: async (stage) => {
       await loseAndBeAsked(stage);
@@ -139,7 +143,7 @@ export const approvals: readonly Scenario[] = [
   {
     name: 'second-person-approves',
     about:
-      'A person overrides all guards to move a healthy primary, and another one approves up to ten minutes later: it is moved once.',
+      'An operator overrides all guards to move a healthy primary, and another one approves up to ten minutes later: it is moved once.',
     play: async (stage) => {
       await stage.people.start(stage.preferred, { override: everything, requestedBy: 'ann', reason: 'maintenance' });
       await untilAsked(stage);
@@ -152,7 +156,7 @@ export const approvals: readonly Scenario[] = [
   {
     name: 'first-person-approves-themself',
     about:
-      'The person who started an override that may lose data approves it too: a second person is needed, so nothing is promoted.',
+      'The operator who started an override that may lose data also approves it: a second person is required, so nothing is promoted.',
     play: async (stage) => {
       await stage.people.start(stage.preferred, { override: everything, requestedBy: 'ann', reason: 'maintenance' });
       await untilAsked(stage);
@@ -164,7 +168,7 @@ export const approvals: readonly Scenario[] = [
   {
     name: 'human-run-takes-over-one-that-waits',
     about:
-      'While people are asked, somebody starts another run: it takes over the claim, and the first request is void.',
+      'Someone starts another run during an approval request: the new run takes over the claim, and the first request is void.',
     policy,
     play: async (stage) => {
       await loseAndBeAsked(stage);

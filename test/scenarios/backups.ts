@@ -35,7 +35,7 @@ const recordIn = (stage: Stage, region: string): PublishedEndpoint => {
   return JSON.parse(String(written?.detail?.value));
 };
 
-/** Somebody changes members of the record in a Region's parameter. */
+/** Someone changes members of the record in a Region's parameter. */
 const edit = (stage: Stage, region: string, members: Partial<PublishedEndpoint>): Promise<void> =>
   stage.people.putParameter(region, parameter, JSON.stringify({ ...recordIn(stage, region), ...members }));
 
@@ -53,7 +53,7 @@ export const backups: readonly Scenario[] = [
   {
     name: 'restore-in-the-other-region',
     about:
-      'The Region of a cache no standby is lost: people restore its last backup in the other one, and clients follow. When that Region returns, SNS refuses its first pages, and Route 53 cannot be changed yet. A page says when DNS record updated.',
+      'The Region of a cache without a standby goes down: an operator restores its last backup in the other Region, and clients follow. When the first Region recovers, SNS rejects its first pages and Route 53 cannot be changed yet. A page reports when the DNS record is updated.',
     shape: 'backups',
     play: async (stage) => {
       await backUp(stage);
@@ -76,7 +76,7 @@ export const backups: readonly Scenario[] = [
   },
   {
     name: 'plain-parameters-of-a-cache',
-    about: "A cache's plain parameter is wrong in one Region and missing in the other: both are written again, once.",
+    about: "A cache's plain parameter is wrong in one Region and missing in the other: both are rewritten once.",
     shape: 'sharded-backups',
     play: async (stage) => {
       await stage.advance(3 * minute);
@@ -96,7 +96,7 @@ export const backups: readonly Scenario[] = [
   {
     name: 'restore-of-a-cache-that-serves',
     about:
-      'Two people restore a cache whose Region is well: one cluster is made, and clients stay where they are until somebody decides. The restored cluster, with its own key, is backed up in turn.',
+      'Two operators restore a cache whose Region is healthy: one cluster is created, and clients stay where they are until someone decides. The restored cluster, which has its own key, is then backed up too.',
     shape: 'backups',
     play: async (stage) => {
       await backUp(stage);
@@ -116,7 +116,7 @@ export const backups: readonly Scenario[] = [
   {
     name: 'record-of-a-cache-edited',
     about:
-      'Somebody edits the parameter in a backed-up cache, in one Region after the other: no Region spreads it. What the Regions cannot repair, they page; backups go on meanwhile, and the request of the page repairs it.',
+      "Someone edits a backed-up cache's parameter in each Region in turn: no Region propagates the edit. The Regions page what they cannot repair, backups continue, and the request in the page repairs it.",
     shape: 'backups',
     play: async (stage) => {
       await backUp(stage);
@@ -150,7 +150,7 @@ export const backups: readonly Scenario[] = [
   {
     name: 'record-of-a-cache-forged-to-an-unused-cluster',
     about:
-      'A cluster was restored, and clients stayed at home. Somebody writes a record that names it into the parameter at home: its Region does not adopt it, and people are asked which cluster is right.',
+      "A cluster was restored, but clients stayed in the home Region. Someone points the home Region's parameter to it: the cluster's Region does not adopt it, and a page asks which cluster is correct.",
     shape: 'backups',
     play: async (stage) => {
       await backUp(stage);
@@ -167,7 +167,7 @@ export const backups: readonly Scenario[] = [
   {
     name: 'backup-of-an-empty-cache',
     about:
-      'All nodes of a cache with cluster mode fail and come back empty: their backup is kept, but people are asked about it, and a restore takes the one before.',
+      'All nodes of a cluster-mode cache fail and come back empty: their backup is kept but paged as suspect, and a restore uses the previous one.',
     shape: 'sharded-backups',
     play: async (stage) => {
       await backUp(stage);

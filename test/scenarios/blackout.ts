@@ -4,7 +4,7 @@ import type { Scenario } from '../stage/stage.ts';
 export const blackout: Scenario = {
   name: 'blackout',
   about:
-    'The primary Region goes down: the preferred secondary promotes itself and publishes, and stays when the old one is back.',
+    'The primary Region goes down: the preferred secondary promotes and publishes itself, and remains the primary when the old Region recovers.',
   play: async (stage) => {
     stage.network.blackout(stage.primary);
     await stage.until(

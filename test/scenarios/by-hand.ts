@@ -15,12 +15,12 @@ import {
 const third = 'eu-central-1';
 
 /**
- * People promote the secondary in the console between two steps of our run. If they do so before our promotion call,
+ * Operators promote the secondary in the console between two steps of our run. If they do so before our promotion call,
  * our run makes no call.
  */
 const hereAfter = (step: AutomaticStep, promotions: 0 | 1): Scenario => ({
   name: `promoted-here-by-hand-after-${kebab(step)}`,
-  about: `People promote the secondary in the console as soon as ${step} has ended: ${promotions === 0 ? 'our run does not call, and their promotion is published' : 'ElastiCache takes both calls for one'}.`,
+  about: `An operator promotes the secondary in the console right after ${step}: ${promotions === 0 ? 'our run does not call, and their promotion is published' : 'ElastiCache takes both calls for one'}.`,
   play: async (stage) => {
     afterStep(stage, { step }, () => attempt(() => stage.people.promote(stage.preferred)));
     losePrimary(stage);
@@ -30,12 +30,12 @@ const hereAfter = (step: AutomaticStep, promotions: 0 | 1): Scenario => ({
 });
 
 /**
- * If people promote before our call, their promotion wins. After our call either may win, and if ours has already
+ * If an operator promotes before our call, that promotion wins. After our call, either may win, and if ours has already
  * finished, theirs replaces it.
  */
 const elsewhereAfter = (step: AutomaticStep, promotions: 0 | 1): Scenario => ({
   name: `promoted-elsewhere-by-hand-after-${kebab(step)}`,
-  about: `People promote the third Region as soon as ${step} of the secondary has ended: ${promotions === 0 ? 'our run does not call' : 'our run does not call again'}, and every Region publishes the real primary.`,
+  about: `Operators promote the third Region as soon as ${step} of the secondary has ended: ${promotions === 0 ? 'our run does not call' : 'our run does not call again'}, and every Region publishes the real primary.`,
   shape: 'three',
   play: async (stage) => {
     let tried = false;
@@ -50,11 +50,12 @@ const elsewhereAfter = (step: AutomaticStep, promotions: 0 | 1): Scenario => ({
   expect: { promotions, ...(promotions === 0 && { primary: third }) },
 });
 
-/** People promote in the console, without our workflow. */
+/** Operators promote in the console, without our workflow. */
 export const byHand: readonly Scenario[] = [
   {
     name: 'promoted-by-hand-here',
-    about: 'People promote the secondary in the console while all is well: its Reconcile adopts and publishes it.',
+    about:
+      'Operators promote the secondary in the console while everything is healthy: its Reconcile adopts and publishes it.',
     play: async (stage) => {
       await stage.people.promote(stage.preferred);
       await untilPublished(stage);
@@ -63,7 +64,7 @@ export const byHand: readonly Scenario[] = [
   },
   {
     name: 'promoted-by-hand-elsewhere',
-    about: 'People promote the third Region in the console: it adopts itself, and the others copy its record.',
+    about: 'Operators promote the third Region in the console: it adopts itself, and the others copy its record.',
     shape: 'three',
     play: async (stage) => {
       await stage.people.promote(third);
@@ -73,7 +74,8 @@ export const byHand: readonly Scenario[] = [
   },
   {
     name: 'promoted-by-hand-during-a-loss',
-    about: 'People are asked for approval, and promote the secondary in the console instead: Reconcile adopts it.',
+    about:
+      'An operator receives an approval request but promotes the secondary in the console instead: Reconcile adopts it.',
     policy: { automation: 'approve' },
     play: async (stage) => {
       losePrimary(stage);
@@ -86,7 +88,7 @@ export const byHand: readonly Scenario[] = [
   {
     name: 'promoted-by-hand-while-observing',
     about:
-      'The switch is at `observe` when the primary Region is lost and people promote by hand: no endpoint is published, and people are paged.',
+      'The automation switch is set to `observe` when the primary Region goes down and an operator promotes manually: nothing is published, and a page is sent.',
     play: async (stage) => {
       for (const region of stage.regions) await stage.people.turnSwitch(region, 'observe');
       losePrimary(stage);
@@ -99,7 +101,7 @@ export const byHand: readonly Scenario[] = [
   {
     name: 'promoted-by-hand-elsewhere-during-a-loss',
     about:
-      'The primary Region is lost, and people promote the third one before our run has decided: our run stops, and never promotes back.',
+      'The primary Region goes down, and an operator promotes the third Region before our run has decided: our run stops and never reverses that promotion.',
     shape: 'three',
     play: async (stage) => {
       losePrimary(stage);
@@ -111,7 +113,7 @@ export const byHand: readonly Scenario[] = [
   },
   {
     name: 'failback-by-hand',
-    about: 'The old primary Region is back, and minutes later people promote it in the console: all Regions follow.',
+    about: 'The old primary Region is back, and minutes later operators promote it in the console: all Regions follow.',
     play: async (stage) => {
       await loseAndBeReplaced(stage);
       stage.network.heal(stage.primary);
@@ -124,7 +126,7 @@ export const byHand: readonly Scenario[] = [
   {
     name: 'two-people-promote-two-regions',
     about:
-      'Two people promote two Regions within two seconds: ElastiCache accepts one of them, and all Regions follow.',
+      'Two operators promote two Regions within two seconds: ElastiCache accepts one of them, and all Regions follow.',
     shape: 'three',
     play: async (stage) => {
       await stage.people.promote(stage.preferred);

@@ -10,7 +10,7 @@ const errors: readonly { readonly ailment: Ailment; readonly about: string }[] =
 
 const ailing: readonly Scenario[] = errors.map(({ ailment, about }) => ({
   name: `primary-cache-${ailment}`,
-  about: `The primary cache ${about} for six minutes: a server that answers is alive, so nothing is promoted.`,
+  about: `The primary cache ${about} for six minutes: a server that responds is alive, so nothing is promoted.`,
   play: async (stage) => {
     const cluster = { ...stage.caches.clusterIn(stage.primary), nodes: 'all' as const };
     stage.caches.nemesis.ail(cluster, ailment);
@@ -20,13 +20,12 @@ const ailing: readonly Scenario[] = errors.map(({ ailment, about }) => ({
   expect: { promotions: 0, primary: 'us-east-1' },
 }));
 
-/** Faults of caches in healthy Regions. */
+/** Cache faults in healthy Regions. */
 export const caches: readonly Scenario[] = [
   ...ailing,
   {
     name: 'standby-cache-down',
-    about:
-      'The cache of the secondary is down while clients are served: people get one page, and one more when it is back.',
+    about: 'The secondary cache is down while clients can write: one page is sent, and another when it recovers.',
     play: async (stage) => {
       const before = stage.see.pages().length;
       stage.caches.kill(stage.preferred);
@@ -45,7 +44,7 @@ export const caches: readonly Scenario[] = [
   {
     name: 'primary-cache-asks-for-a-password',
     about:
-      'The password of the primary cache is changed, and neither clients nor functions know it: a server that answers is alive, so nothing is promoted.',
+      "The primary cache's password changes, and neither clients nor functions have it: a server that responds is alive, so nothing is promoted.",
     play: async (stage) => {
       stage.caches.nemesis.changePassword(stage.caches.clusterIn(stage.primary), 'other');
       await staysFor(stage, 6 * minute);
@@ -56,7 +55,7 @@ export const caches: readonly Scenario[] = [
   {
     name: 'slow-failover-within-the-region',
     about:
-      'The primary node dies during a change of the datastore, and is replaced within its Region after two minutes: the change is given time, so nothing is promoted.',
+      'The primary node dies while the datastore is being modified, and is replaced within its Region after two minutes: the run waits for the change, so nothing is promoted.',
     play: async (stage) => {
       stage.elasticache.behaviour.shownStatus = 'modifying';
       stage.caches.nemesis.kill({ ...stage.caches.clusterIn(stage.primary), nodes: 'primary' });
@@ -83,7 +82,7 @@ export const caches: readonly Scenario[] = [
   {
     name: 'target-empty',
     about:
-      'The secondary was restarted empty behind a cut link, so that its keys are missing when the primary Region is lost: it is unfit, so nothing is promoted.',
+      'The secondary restarted empty during a network partition, so it has no keys when the primary Region goes down: it is ineligible, and nothing is promoted.',
     play: async (stage) => {
       stage.network.cut(stage.primary, stage.preferred, 'replication');
       stage.caches.kill(stage.preferred);
@@ -98,7 +97,7 @@ export const caches: readonly Scenario[] = [
   {
     name: 'target-out-of-memory',
     about:
-      'The secondary has no memory left for writes, which nobody sees before the promotion: people are paged, and it is published once writes succeed.',
+      'The secondary is out of memory, which cannot be detected before the promotion: a page is sent, and it is published once writes succeed.',
     play: async (stage) => {
       const cluster = { ...stage.caches.clusterIn(stage.preferred), nodes: 'all' as const };
       stage.caches.nemesis.ail(cluster, 'oom');

@@ -26,12 +26,12 @@ const dryRunName = (pid: number): string =>
 
 const world = { shape: 'backups', channels: true } as const;
 
-/** The pager and the chat, beside the topic for text. */
+/** The pager and chat topics, in addition to the plain-text topic. */
 export const channels: readonly Scenario[] = [
   {
     name: 'pager-is-woken-and-resolved',
     about:
-      'A Region with a primary and a backed-up cache is lost. The pager gets the question, the outages and the alarms, and each incident is resolved once people have acted and the Region is back.',
+      'A Region with a primary and a backed-up cache goes down. The pager receives the approval request, the outages and the alarms, and each incident is resolved once operators have acted and the Region has recovered.',
     ...world,
     policy: { automation: 'approve' },
     play: async (stage) => {
@@ -49,7 +49,7 @@ export const channels: readonly Scenario[] = [
       await stage.people.approve(preferred, 'ann');
       await untilPublished(stage);
       stage.network.heal(primary);
-      // This page resolves no incident, and may come after the last one that does.
+      // This page does not resolve an incident, and may arrive after the last one that does.
       await untilPaged(stage, `${primary} rejoined`, 10 * minute);
       await stage.until('no open incident', () => open(stage).length === 0, { within: 30 * minute, every: minute });
       const threads = sentTo(stage, namesIn(stage.config).chatTopic).map(({ detail }) =>
@@ -63,7 +63,7 @@ export const channels: readonly Scenario[] = [
   {
     name: 'dry-runs-of-gdf-page-nobody',
     about:
-      'The dry runs of gdf send nothing. One from the console is answered, and wakes nobody. The test page goes to every topic.',
+      'Dry runs from gdf do not send pages. A dry run from the console sends a page but does not open an incident. The test page goes to every topic.',
     ...world,
     play: async (stage) => {
       const { preferred, people, see } = stage;
@@ -91,7 +91,7 @@ export const channels: readonly Scenario[] = [
   },
   {
     name: 'dry-runs-of-gdf-game-day-and-refused',
-    about: 'gdf shows the dry run of a game day, and one that is refused. Neither sends a page.',
+    about: "gdf shows a game day's dry run, and one that is rejected. Neither sends a page.",
     shape: 'game-days',
     play: async (stage) => {
       const { preferred, people } = stage;

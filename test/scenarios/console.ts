@@ -8,14 +8,16 @@ type Input = Record<string, unknown>;
 const questions = ({ see }: Stage): readonly string[] =>
   see.pages().flatMap(({ detail }) => (String(detail?.message).includes('--task-token') ? `${detail?.message}` : []));
 
-/** The inputs for the console in the next request for approval. */
+/** The console inputs in the next approval request. */
 const nextInputs = async (stage: Stage): Promise<readonly Input[]> => {
   const before = questions(stage).length;
   await stage.until('people are asked', () => questions(stage).length > before, { within: 30 * minute });
   return (questions(stage)[before]?.match(/^\{.*\}$/gm) ?? []).map((line) => JSON.parse(line));
 };
 
-/** Starts a workflow, and throws unless the console shows these words at its end: the status, then cause or output. */
+/**
+ * Starts a workflow, and throws unless the console's final text matches: the status, followed by the cause or output.
+ */
 const consoleOf =
   (stage: Stage, workflow: string = names.approval) =>
   async (input: Input, words: RegExp): Promise<void> => {
@@ -29,11 +31,12 @@ const consoleOf =
     if (!words.test(shown)) throw new Error(`${JSON.stringify(input)} ends with ${shown}`);
   };
 
-/** People who have the AWS console and no shell. */
+/** Operators who have the AWS console but no shell. */
 export const inTheConsole: readonly Scenario[] = [
   {
     name: 'console-approves-after-wrong-answers',
-    about: 'Wrong and late answers fail with one line, page nobody and leave the request open. The right one promotes.',
+    about:
+      'Invalid and late responses fail with a one-line error, do not page, and leave the request open. A valid response promotes.',
     shape: 'default',
     policy: { approval: 120 },
     play: async (stage) => {
@@ -58,7 +61,8 @@ export const inTheConsole: readonly Scenario[] = [
   },
   {
     name: 'console-override-takes-two',
-    about: 'Whoever starts an override that may lose data can decline it in the console, but only another can approve.',
+    about:
+      'The operator who starts an override that may lose data can decline it in the console, but only someone else can approve it.',
     shape: 'default',
     play: async (stage) => {
       const answer = consoleOf(stage);
@@ -87,7 +91,8 @@ export const inTheConsole: readonly Scenario[] = [
   },
   {
     name: 'console-approves-a-separation',
-    about: 'The line that approved a promotion does not approve the separation of the same run. Its own line does.',
+    about:
+      "The input that approved a promotion does not approve a separation in the same run. The separation's own input does.",
     shape: 'default',
     policy: { separation: 'approve' },
     play: async (stage) => {
@@ -116,7 +121,7 @@ export const inTheConsole: readonly Scenario[] = [
   },
   {
     name: 'console-shows-one-line',
-    about: 'Each workflow refuses a typo with one plain line, and begins its output with a sentence.',
+    about: 'Each workflow rejects a typo with a one-line error, and begins its output with a sentence.',
     shape: 'backups',
     gameDays: true,
     play: async (stage) => {
@@ -143,7 +148,7 @@ export const failbackWaits: Scenario = {
     Object.assign(stage.elasticache.delays, { promotionSettled: 4 * minute });
     await mustSay(stage, 'gdf switchover', { status: 0, words: /us-west-2 is the primary/ });
     await mustSay(stage, 'gdf switchover --region us-east-1', { status: 1, words: /add --wait/ });
-    // People confirm a dry run from after the wait, not the one that the change held.
+    // The operator confirms the dry run from after the wait, not the one that the change blocked.
     const words = /Waiting up to .* for the change to finish(?!.*ChangeInProgress)/s;
     await mustSay(stage, 'gdf switchover --region us-east-1 --wait', { status: 0, words });
   },

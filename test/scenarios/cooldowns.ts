@@ -9,7 +9,8 @@ const replaced = async (stage: Stage): Promise<void> => {
 };
 
 /**
- * A person acknowledges the promotion that a Region publishes, which ends its cooldown. `epoch` changes what they write.
+ * An operator acknowledges the promotion that a Region publishes, which ends its cooldown. `epoch` changes what they
+ * write.
  */
 const acknowledge = async (
   stage: Stage,
@@ -20,11 +21,11 @@ const acknowledge = async (
   await stage.people.putParameter(region, '/failover/sessions/acknowledged', JSON.stringify(written));
 };
 
-/** The new primary is lost too. A second outage during the cooldown is held. */
+/** The new primary also goes down. A second failover during the cooldown is held. */
 export const cooldowns: readonly Scenario[] = [
   {
     name: 'cooldown-ends-while-it-is-bad',
-    about: 'The new primary is lost within the cooldown and stays lost: it is replaced once the cooldown has ended.',
+    about: 'The new primary goes down during the cooldown and stays down: it is replaced once the cooldown has ended.',
     policy: { cooldown: 1200 },
     play: async (stage) => {
       await replaced(stage);
@@ -36,7 +37,7 @@ export const cooldowns: readonly Scenario[] = [
   {
     name: 'cooldown-acknowledged-while-it-holds',
     about:
-      'The cooldown holds the second loss until a person acknowledges the first promotion: then the primary is replaced.',
+      'The cooldown blocks a second failover until an operator acknowledges the first: the primary is then replaced.',
     play: async (stage) => {
       await replaced(stage);
       stage.network.blackout(stage.preferred);
@@ -49,7 +50,7 @@ export const cooldowns: readonly Scenario[] = [
   {
     name: 'cooldown-acknowledged-in-a-region-that-is-lost-later',
     about:
-      'People acknowledge in the new primary Region while the old one is lost. The old one returns, and takes over at once when the new one is lost.',
+      'An operator acknowledges in the new primary Region while the old one is down. The old Region recovers, and takes over immediately when the new one goes down.',
     play: async (stage) => {
       await loseAndBeReplaced(stage);
       await acknowledge(stage, { region: stage.preferred });
@@ -62,7 +63,7 @@ export const cooldowns: readonly Scenario[] = [
   },
   {
     name: 'cooldown-acknowledged-for-another-promotion',
-    about: 'The acknowledgement names another promotion: it does not count, and the second loss is held.',
+    about: 'The acknowledgement is for a different promotion: it is ignored, and the second failover is held.',
     play: async (stage) => {
       await replaced(stage);
       await acknowledge(stage, { epoch: 999_999_999 });
@@ -74,7 +75,7 @@ export const cooldowns: readonly Scenario[] = [
   {
     name: 'hold-then-bad-for-an-hour',
     about:
-      'The switch holds for more than an hour of a loss: people are paged again, and the secondary is promoted once the switch allows it.',
+      'The automation switch blocks a failover for more than an hour: the page is repeated, and the secondary is promoted once the switch allows it.',
     play: async (stage) => {
       await stage.people.turnSwitch(stage.preferred, 'observe');
       stage.network.blackout(stage.primary);

@@ -29,7 +29,7 @@ const moments = {
 
 const kinds = { before: 'crash-before', after: 'crash-after', recorded: 'crash-after-record' } as const;
 
-/** A step crashes at its call that changes something. Its retry is a new invocation. */
+/** A step crashes at its mutating call. Its retry is a new invocation. */
 const crash = (when: keyof typeof moments, { step, service, operation }: Call): Scenario => ({
   name: `crash-${when}-the-call-of-${kebab(step)}`,
   about: `${step} crashes ${moments[when]} (${operation}): the primary is promoted once, and published.`,
@@ -46,7 +46,7 @@ const crash = (when: keyof typeof moments, { step, service, operation }: Call): 
 /** A step crashes at every call for four minutes. */
 const crashForMinutes = (step: AutomaticStep): Scenario => ({
   name: `crash-of-${kebab(step)}-for-four-minutes`,
-  about: `${step} crashes at each of its calls for the first four minutes of a loss: after that the secondary is promoted once, and published.`,
+  about: `${step} crashes on every call for the first four minutes of an outage: the secondary is then promoted once and published.`,
   play: async (stage) => {
     const heal = stage.faults.add({ function: step, callers: 'functions' }, { kind: 'crash-before' });
     losePrimary(stage);
@@ -57,7 +57,7 @@ const crashForMinutes = (step: AutomaticStep): Scenario => ({
   expect: { promotions: 1, primary: 'us-west-2' },
 });
 
-/** Crashes of functions at the moments that differ most. `npm run faults` plays a crash at every call. */
+/** Function crashes at the most distinct points. `npm run faults` injects a crash at every call. */
 export const crashes: readonly Scenario[] = [
   crash('after', claim),
   crash('before', promote),
@@ -69,7 +69,7 @@ export const crashes: readonly Scenario[] = [
   {
     name: 'crash-of-reconcile-in-a-loss',
     about:
-      'Reconcile of the secondary crashes at every call: the alarm alone starts the run, and people hear that Reconcile fails.',
+      'Reconcile in the secondary Region crashes on every call: the alarm alone starts the run, and a page reports that Reconcile is failing.',
     play: async (stage) => {
       const site = { function: 'Reconcile', from: stage.preferred, callers: 'functions' } as const;
       stage.faults.add(site, { kind: 'crash-before' });
@@ -82,7 +82,7 @@ export const crashes: readonly Scenario[] = [
   {
     name: 'crash-of-probe-in-a-loss',
     about:
-      'One of fifty calls of Probe crashes it while the primary Region is lost: promoted once; people are asked first where too few checks make the loss seem too large.',
+      'Probe crashes on one call in fifty while the primary Region is down: there is one promotion, which requires approval if the missed checks inflate the estimated loss.',
     play: async (stage) => {
       stage.faults.add({ function: 'Probe', chance: 0.02, callers: 'functions' }, { kind: 'crash-after' });
       losePrimary(stage);
@@ -93,7 +93,7 @@ export const crashes: readonly Scenario[] = [
   {
     name: 'deploy-in-the-middle',
     about:
-      'A deployment replaces every function of the secondary while its run is under way: each starts anew, and the secondary is promoted once.',
+      'A deployment replaces every function in the secondary Region during its run: each function restarts, and the secondary is promoted once.',
     play: async (stage) => {
       losePrimary(stage);
       await stage.until('a run is under way', () => stage.see.incident(stage.preferred).claim !== undefined, {

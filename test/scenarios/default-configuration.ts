@@ -19,7 +19,7 @@ const askedAndApproved = async (stage: Stage): Promise<void> => {
 export const defaultConfiguration: readonly Scenario[] = [
   byDefault({
     name: 'region-lost',
-    about: 'The primary Region is lost: people are asked without a wait for confirmations that cannot come.',
+    about: 'The primary Region goes down: approval is requested without waiting for confirmations that cannot arrive.',
     play: async (stage) => {
       losePrimary(stage);
       await askedAndApproved(stage);
@@ -28,7 +28,8 @@ export const defaultConfiguration: readonly Scenario[] = [
   }),
   byDefault({
     name: 'cache-lost',
-    about: "Only the primary's nodes are lost: people learn that a write fails there, and decide.",
+    about:
+      "Only the primary's nodes go down: the page reports that a write fails in that Region, and an operator decides.",
     play: async (stage) => {
       stage.caches.kill(stage.primary);
       await askedAndApproved(stage);
@@ -38,7 +39,7 @@ export const defaultConfiguration: readonly Scenario[] = [
   }),
   byDefault({
     name: 'standby-lost',
-    about: "Only the standby's nodes are lost: that is paged as such, and not as an outage.",
+    about: "Only the standby's nodes go down: this is paged as a standby failure, not as an outage.",
     play: async (stage) => {
       stage.caches.kill(stage.preferred);
       await untilPaged(stage, 'StandbyDown', 10 * minute);
@@ -48,7 +49,8 @@ export const defaultConfiguration: readonly Scenario[] = [
   }),
   byDefault({
     name: 'link-cut-without-a-witness',
-    about: 'Only the link between the Regions is cut: the question claims neither an outage nor a limit of the loss.',
+    about:
+      'There is only a network partition between the Regions: the approval request does not claim an outage or a bound on the loss.',
     shape: 'no-witness',
     play: async (stage) => {
       stage.network.cut(stage.primary, stage.preferred);

@@ -45,7 +45,7 @@ export const defaultPolicy: readonly Scenario[] = [
   byDefault({
     name: 'one-bad-call',
     about:
-      "The primary Region is lost, and one call of the secondary's functions fails: it is promoted, nobody is asked.",
+      "The primary Region goes down, and one call by the secondary Region's functions fails: the secondary is promoted without approval.",
     play: async (stage) => {
       addOneFault(stage, 150);
       await loseAtAnyTime(stage);
@@ -55,7 +55,8 @@ export const defaultPolicy: readonly Scenario[] = [
   }),
   byDefault({
     name: 'one-bad-look',
-    about: "The primary Region is lost, and one call of the secondary's Probe fails: it is promoted, nobody is asked.",
+    about:
+      "The primary Region goes down, and one call by the secondary Region's Probe fails: the secondary is promoted without approval.",
     play: async (stage) => {
       addOneFault(stage, 12, { function: 'Probe' });
       await loseAtAnyTime(stage);
@@ -66,7 +67,7 @@ export const defaultPolicy: readonly Scenario[] = [
   byDefault({
     name: 'heartbeat-as-old-as-it-can-be',
     about:
-      'Each heartbeat is written just after the check of the secondary, the last one just before its Region is lost, and then the secondary loses one check: that is one fault, so it is promoted, and the two minutes are reported.',
+      "Each heartbeat is written just after the secondary's check, the last one just before the primary Region goes down, and the secondary then misses one check: this is a single fault, so it is promoted and the two minutes are reported.",
     play: async (stage) => {
       stage.functions.setSchedule(stage.primary, 'Probe', false);
       for (let times = 0; times < 4; times += 1) {
@@ -102,7 +103,7 @@ export const defaultPolicy: readonly Scenario[] = [
   byDefault({
     name: 'api-lost-before-the-region',
     about:
-      "ElastiCache's API fails in the primary Region ten minutes before all of it does: heartbeats go on, and the secondary is promoted without a question.",
+      'The ElastiCache API in the primary Region fails ten minutes before the rest of the Region: heartbeats continue, and the secondary is promoted without approval.',
     play: async (stage) => {
       stage.faults.add({ service: 'elasticache', region: stage.primary }, { kind: '500-before' });
       await stage.advance(10 * minute);
@@ -113,7 +114,8 @@ export const defaultPolicy: readonly Scenario[] = [
   }),
   byDefault({
     name: 'alarms-lost',
-    about: 'Every alarm of the loss is lost on its way: Reconcile checks by itself each minute, and promotes.',
+    about:
+      'Every alarm for the outage is lost in transit: Reconcile runs its own check every minute, and the secondary is promoted.',
     play: async (stage) => {
       stage.events.set({ lose: 1 });
       await loseAtAnyTime(stage);
@@ -124,7 +126,7 @@ export const defaultPolicy: readonly Scenario[] = [
   byDefault({
     name: 'clients-write-seldom',
     about:
-      'The witness is silent, and clients write so seldom that within the outage there are periods without an error: the primary Region is lost, it is promoted, nobody is asked.',
+      'The primary Region goes down while the witness is unresponsive, and clients write so rarely that some periods have no errors: the secondary is promoted without approval.',
     pace: { writeEveryMs: 12 * second, lookEveryMs: 5 * second },
     play: async (stage) => {
       stage.faults.add({ service: 'lambda', operation: 'Invoke', region: stage.witness }, { kind: '500-before' });
@@ -135,7 +137,8 @@ export const defaultPolicy: readonly Scenario[] = [
   }),
   byDefault({
     name: 'people-are-asked',
-    about: 'The default to the letter, `approve`: people are asked once the primary Region is lost, and agree.',
+    about:
+      'With the exact defaults, including `approve`: approval is requested when the primary Region goes down, and an operator gives it.',
     policy: { automation: 'approve' },
     play: async (stage) => {
       await loseAtAnyTime(stage);

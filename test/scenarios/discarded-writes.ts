@@ -15,7 +15,7 @@ export const discardedWrites: readonly Scenario[] = [
   {
     name: 'old-primary-is-demoted-late',
     about:
-      'The lost Region returns as SECONDARY, and its nodes take writes: people are paged, and the all-clear waits.',
+      'The failed Region recovers as SECONDARY while its nodes still accept writes: a page is sent, and the all-clear is delayed.',
     play: async (stage) => {
       losePrimary(stage);
       stage.network.route53('up');
@@ -35,7 +35,7 @@ export const discardedWrites: readonly Scenario[] = [
   {
     name: 'switchover-waits-for-a-lost-region',
     about:
-      'The Region that takes over is lost after the call: people are warned, and read later since when writes are lost.',
+      'The target Region goes down after the promotion call: operators are warned, and a later page reports which writes may be lost.',
     play: async (stage) => {
       await untilCalled(stage);
       await stage.advance(15_000);
@@ -49,7 +49,7 @@ export const discardedWrites: readonly Scenario[] = [
   {
     name: 'switchover-outlasts-its-pause',
     about:
-      'A promotion takes far longer than `freeze`: people are warned before it ends, and read of the loss after it.',
+      'A promotion takes far longer than `freeze`: operators are warned before it finishes, and the loss is reported afterwards.',
     policy: { freeze: 20 },
     play: async (stage) => {
       Object.assign(stage.elasticache.delays, { promotionWritable: 270_000, promotionVisible: 280_000 });

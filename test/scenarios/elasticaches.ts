@@ -14,7 +14,7 @@ const accepts = (stage: Stage): boolean =>
 /** The promotion call fails once. It must not be repeated in the same epoch. */
 const disturbedCall = (name: string, how: string, fault: Fault): Scenario => ({
   name: `promotion-call-${name}`,
-  about: `The call for the promotion ${how}: its outcome is read, and it is not sent again in its epoch.`,
+  about: `The promotion call ${how}: its result is checked, and it is not sent again in the same epoch.`,
   play: async (stage) => {
     stage.faults.add({ ...promotionCall, times: 1 }, fault);
     losePrimary(stage);
@@ -23,12 +23,12 @@ const disturbedCall = (name: string, how: string, fault: Fault): Scenario => ({
   expect: { promotions: 1, primary: 'us-west-2' },
 });
 
-/** ElastiCache behaves as AWS documents it, and in ways that the documentation does not exclude. */
+/** ElastiCache behaves as AWS documents, and also in ways that the documentation does not rule out. */
 export const elasticaches: readonly Scenario[] = [
   {
     name: 'modifying-for-ever-after-the-promotion',
     about:
-      'The group stays in `modifying` after the promotion: writes succeed, so it is published, and people are paged about the status.',
+      'The group stays in `modifying` after the promotion: writes succeed, so it is published, and operators are paged about the status.',
     play: async (stage) => {
       stage.elasticache.behaviour.promotion = 'stays-modifying';
       stage.network.route53('up');
@@ -45,7 +45,7 @@ export const elasticaches: readonly Scenario[] = [
   {
     name: 'modifying-for-ever-before-the-loss',
     about:
-      'The group was in `modifying` before its primary Region is lost, and stays so: the run waits for a while, and then asks people.',
+      'The group is `modifying` before its primary Region goes down, and stays that way: the run waits for a while and then requests approval.',
     play: async (stage) => {
       stage.elasticache.behaviour.shownStatus = 'modifying';
       losePrimary(stage);
@@ -72,7 +72,7 @@ export const elasticaches: readonly Scenario[] = [
   {
     name: 'accepted-then-nothing-happens',
     about:
-      'ElastiCache accepts the promotion and does nothing: people are paged, and a later run calls once more under a new epoch.',
+      'ElastiCache accepts the promotion and does nothing: a page is sent, and a later run calls once more under a new epoch.',
     policy: { promotion: 120 },
     play: async (stage) => {
       stage.elasticache.behaviour.promotion = 'does-nothing';
@@ -86,7 +86,7 @@ export const elasticaches: readonly Scenario[] = [
   {
     name: 'refused-while-the-primary-is-dark',
     about:
-      'ElastiCache refuses promotions while the primary Region is down: a page says how to go on, and nothing is promoted.',
+      'ElastiCache rejects promotions while the primary Region is down: a page explains the next steps, and nothing is promoted.',
     play: async (stage) => {
       stage.elasticache.behaviour.failoverWhilePrimaryDark = 'refused';
       losePrimary(stage);
@@ -98,7 +98,7 @@ export const elasticaches: readonly Scenario[] = [
   {
     name: 'sticks-until-the-primary-returns',
     about:
-      'The promotion hangs until the lost primary Region is back: people are paged, and it is published once it takes effect.',
+      'The promotion hangs until the lost primary Region is back: a page is sent, and it is published once it takes effect.',
     policy: { promotion: 120 },
     play: async (stage) => {
       stage.elasticache.behaviour.failoverWhilePrimaryDark = 'sticks';
@@ -113,7 +113,7 @@ export const elasticaches: readonly Scenario[] = [
   {
     name: 'response-lost-effect-late-after-somebody-else-acted',
     about:
-      'The answer to our call is lost and its effect comes late, after people promoted the third Region: the roles are read, and nothing is called twice.',
+      'The response to our call is lost, and the call takes effect after an operator has promoted the third Region: the roles are checked, and no call is repeated.',
     shape: 'three',
     play: async (stage) => {
       stage.elasticache.delays.promotionWritable = 3 * minute;
@@ -130,7 +130,7 @@ export const elasticaches: readonly Scenario[] = [
   {
     name: 'promotion-slower-than-the-policy',
     about:
-      'The promotion takes effect minutes after the run has given up: Reconcile publishes it, under the epoch of the run.',
+      "The promotion takes effect minutes after the run has timed out: Reconcile publishes it with the run's epoch.",
     policy: { promotion: 60 },
     play: async (stage) => {
       stage.elasticache.delays.promotionWritable = 4 * minute;
@@ -142,7 +142,7 @@ export const elasticaches: readonly Scenario[] = [
   },
   {
     name: 'promotion-under-way-is-not-asked-for',
-    about: 'ElastiCache takes 25 minutes: nobody is asked to approve it again, and a page says to wait.',
+    about: 'ElastiCache takes 25 minutes: approval is not requested again, and a page advises waiting.',
     profile: 'economy',
     play: async (stage) => {
       stage.elasticache.delays.promotionWritable = 25 * minute;
@@ -156,7 +156,7 @@ export const elasticaches: readonly Scenario[] = [
   },
   {
     name: 'role-shown-before-writes',
-    about: 'ElastiCache shows the new role three minutes before the cluster takes writes: it is published only then.',
+    about: 'ElastiCache shows the new role three minutes before the cluster accepts writes: it is published only then.',
     play: async (stage) => {
       stage.elasticache.delays.promotionVisible = 20 * second;
       stage.elasticache.delays.promotionWritable = 3 * minute;
@@ -168,7 +168,7 @@ export const elasticaches: readonly Scenario[] = [
   {
     name: 'heir-forgotten-by-elasticache',
     about:
-      'ElastiCache leaves the secondary out of the members while the primary Region is down: it is promoted once it is listed again.',
+      'ElastiCache omits the secondary from the member list while the primary Region is down: it is promoted once it is listed again.',
     play: async (stage) => {
       stage.elasticache.behaviour.forgottenMembers = ['sessions-usw2'];
       losePrimary(stage);
@@ -180,7 +180,7 @@ export const elasticaches: readonly Scenario[] = [
   },
   {
     name: 'primary-forgotten-by-elasticache',
-    about: 'ElastiCache leaves a healthy primary out of the members: nothing is promoted, and people are paged.',
+    about: 'ElastiCache omits a healthy primary from the member list: nothing is promoted, and a page is sent.',
     play: async (stage) => {
       stage.elasticache.behaviour.forgottenMembers = ['sessions-use1'];
       await staysFor(stage, 6 * minute);

@@ -8,12 +8,12 @@ const forceAll = async (stage: Stage): Promise<void> => {
   for (const name of [...children, primaryDown]) await stage.alarms.force(stage.preferred, name, 'ALARM');
 };
 
-/** Alarms that somebody forced, or that have another cause than a lost Region. */
+/** Alarms that were forced, or that have a cause other than a Region outage. */
 export const falseAlarms: readonly Scenario[] = [
   {
     name: 'forced-composite-then-real-loss',
     about:
-      'Somebody forces the composite alarm over healthy data: nothing is promoted. Then the primary is really lost: promoted once.',
+      'Someone forces the composite alarm while the data is healthy: nothing is promoted. A real outage follows, and causes one promotion.',
     play: async (stage) => {
       await stage.alarms.force(stage.preferred, primaryDown, 'ALARM');
       await staysFor(stage, 3 * minute);
@@ -25,7 +25,7 @@ export const falseAlarms: readonly Scenario[] = [
   {
     name: 'forced-alarms-over-healthy-data',
     about:
-      "Somebody forces every alarm into ALARM again and again, forges the clients' errors, and starts runs: the data behind the alarms is read, and nothing is promoted.",
+      "Someone repeatedly forces every alarm into ALARM, forges client errors and starts runs: the alarms' underlying data is checked, and nothing is promoted.",
     play: async (stage) => {
       stage.alarms.clientsComplain(true);
       for (let times = 0; times < 10; times += 1) {
@@ -40,7 +40,7 @@ export const falseAlarms: readonly Scenario[] = [
   {
     name: 'forced-ok-during-real-loss',
     about:
-      'Somebody forces all alarms to OK while the primary Region is down: Reconcile checks by itself, and promotes.',
+      'Someone forces all alarms to OK while the primary Region is down: Reconcile runs its own check, and the secondary is promoted.',
     play: async (stage) => {
       losePrimary(stage);
       for (const name of [...children, primaryDown]) await stage.alarms.force(stage.preferred, name, 'OK');
@@ -62,7 +62,7 @@ export const falseAlarms: readonly Scenario[] = [
   {
     name: 'heartbeat-writer-dead-then-real-loss',
     about:
-      'The heartbeat writer has been dead for minutes when its Region is lost: the loss is unknown, so nothing is promoted without people.',
+      'The heartbeat writer has been dead for minutes when its Region goes down: the loss is unknown, so nothing is promoted automatically.',
     play: async (stage) => {
       stage.functions.setSchedule(stage.primary, 'Probe', false);
       await staysFor(stage, 6 * minute);
@@ -75,7 +75,7 @@ export const falseAlarms: readonly Scenario[] = [
   {
     name: 'clients-fail-and-link-cut',
     about:
-      'Clients fail and the link between the Regions is cut: two confirmations, one from outside, so it is promoted.',
+      'Clients fail during a network partition between the Regions: there are two confirmations, one of them external, so the secondary is promoted.',
     play: async (stage) => {
       stage.network.cut(stage.primary, stage.preferred);
       stage.alarms.clientsComplain(true);
@@ -86,7 +86,7 @@ export const falseAlarms: readonly Scenario[] = [
   },
   {
     name: 'alarm-flapping-at-its-own-period',
-    about: 'The primary Region comes and goes every ten seconds, the period of the alarms: nothing is promoted.',
+    about: 'The primary Region flaps every ten seconds, which is the alarm period: nothing is promoted.',
     play: async (stage) => {
       for (let times = 0; times < 30; times += 1) {
         losePrimary(stage);
@@ -100,7 +100,7 @@ export const falseAlarms: readonly Scenario[] = [
   {
     name: 'probe-of-the-heir-dead-during-loss',
     about:
-      'Probe of the secondary Region does not run when the primary is lost: people are paged. Once it runs again, the possible loss is above the limit, so people are asked.',
+      'Probe is not running in the secondary Region when the primary goes down: a page is sent. When Probe resumes, the possible loss exceeds the limit, so approval is requested.',
     play: async (stage) => {
       stage.functions.setSchedule(stage.preferred, 'Probe', false);
       await stage.advance(2 * minute);

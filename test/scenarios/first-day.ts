@@ -12,7 +12,7 @@ export const forgetEverything = async (stage: Stage): Promise<void> => {
   for (const region of stage.regions) stage.functions.setSchedule(region, 'Reconcile', false);
   await stage.advance(70_000);
   await attempt(() => stage.people.deleteEpochRecord());
-  // A `Probe` at work would write back what it had read from the journal.
+  // A running `Probe` would write back what it had read from the journal.
   for (const region of stage.regions) stage.functions.setSchedule(region, 'Probe', false);
   await stage.advance(70_000);
   for (const region of stage.regions) {

@@ -2,11 +2,11 @@ import type { Scenario, Stage } from '../stage/stage.ts';
 import { hour, minute, second, staysFor } from './moves.ts';
 
 /**
- * Here an attacker can write to the journals, alarms and metrics. By default, no audit trail of AWS shows writes to the
- * journals.
+ * In these scenarios, an attacker can write to the journals, alarms and metrics. By default, no AWS audit trail shows
+ * writes to the journals.
  */
 
-/** Forges what `Probe` of the secondary remembers, as if no data had arrived for an hour. */
+/** Forges the secondary's `Probe` state, as if no data had arrived for an hour. */
 const forgeAnOutage = (stage: Stage): Promise<void> => {
   const now = stage.now();
   const since = now - hour;
@@ -42,7 +42,7 @@ export const forgedJournals: readonly Scenario[] = [
   {
     name: 'journal-forged-outage',
     about:
-      'Somebody writes an outage and promotions into the journals, forces the alarms, and starts runs: too few confirm it, so nothing is promoted.',
+      'Someone forges an outage and promotions in the journals, forces the alarms and starts runs: there are too few confirmations, so nothing is promoted.',
     play: async (stage) => {
       stage.alarms.clientsComplain(true);
       for (let times = 0; times < 12; times += 1) {
@@ -59,7 +59,7 @@ export const forgedJournals: readonly Scenario[] = [
   {
     name: 'journal-forged-promotions',
     about:
-      'Somebody notes promotions of the primary that never were, of any time and epoch: clients are led nowhere else.',
+      'Someone records fake promotions of the primary, with arbitrary times and epochs: clients are never pointed elsewhere.',
     play: async (stage) => {
       const { primary } = stage;
       for (const forged of [

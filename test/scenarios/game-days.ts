@@ -9,7 +9,7 @@ const rehearse = (stage: Stage, more: Readonly<Record<string, unknown>> = {}): P
 
 const held = (name: string, about: string, arrange: (stage: Stage) => unknown, why: string): Scenario => ({
   name: `game-day-held-${name}`,
-  about: `A game day is started ${about}: it does not begin, and says why.`,
+  about: `A game day is started ${about}: it does not begin, and reports why.`,
   shape: 'game-days',
   play: async (stage) => {
     await arrange(stage);
@@ -25,7 +25,7 @@ export const gameDays: readonly Scenario[] = [
   {
     name: 'game-day',
     about:
-      'A game day: an alarm comes through and is not believed, the primary moves away and home again, and no write is lost.',
+      'In a game day, a test alarm is delivered but not acted on, the primary moves away and back, and no writes are lost.',
     shape: 'game-days',
     play: async (stage) => {
       await rehearse(stage, { requestedBy: 'ada' });
@@ -39,7 +39,8 @@ export const gameDays: readonly Scenario[] = [
   held('without-route-53', 'while Route 53 is down', ({ network }) => network.route53('down'), 'could not follow'),
   {
     name: 'game-day-with-a-short-soak',
-    about: 'The soak ends ten minutes before ElastiCache takes another promotion: the game day waits, and passes.',
+    about:
+      'The soak ends ten minutes before ElastiCache accepts another promotion: the game day waits and then passes.',
     shape: 'game-days',
     play: async (stage) => {
       stage.elasticache.delays.promotionSettled = 10 * minute;
@@ -67,7 +68,7 @@ export const gameDays: readonly Scenario[] = [
   {
     name: 'game-day-then-home-is-lost',
     about:
-      'Home is lost while the primary is away on a game day: clients go on, and the game day says where the primary is.',
+      'The home Region goes down while a game day has moved the primary away: clients keep writing, and the game day reports where the primary is.',
     shape: 'game-days',
     play: async (stage) => {
       await rehearse(stage);
@@ -85,7 +86,7 @@ export const gameDays: readonly Scenario[] = [
   },
   {
     name: 'game-day-then-away-is-lost',
-    about: 'The Region that took over on a game day is lost: home takes over by itself, as on any day.',
+    about: 'The Region that took over in a game day goes down: the home Region takes over automatically, as usual.',
     shape: 'game-days',
     play: async (stage) => {
       await rehearse(stage);

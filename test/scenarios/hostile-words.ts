@@ -36,7 +36,7 @@ export const hostileWords: readonly Scenario[] = [
   {
     name: 'hostile-datastore-in-a-request',
     about:
-      'Somebody starts runs for datastores whose names are commands, paths and JSON: each run fails in its first state.',
+      'Someone starts runs for datastores whose names are commands, paths and JSON: each run fails in its first state.',
     hostile,
     play: async (stage) => {
       for (const datastore of hostile) await stage.people.start(stage.preferred, { datastore });
@@ -47,7 +47,7 @@ export const hostileWords: readonly Scenario[] = [
   {
     name: 'hostile-reason-in-a-request',
     about:
-      'The reason of a run holds escape sequences and line breaks: the secondary is promoted, and pages show the reason in one harmless line.',
+      "A run's reason contains escape sequences and line breaks: the secondary is promoted, and pages show the reason as one harmless line.",
     hostile,
     play: async (stage) => {
       await stage.people.turnSwitch(stage.preferred, 'off');
@@ -61,7 +61,7 @@ export const hostileWords: readonly Scenario[] = [
   {
     name: 'hostile-approver',
     about:
-      'Somebody approves under a name with an escape sequence: the answer is refused, people are paged, and the next answer counts.',
+      'Someone approves with a name that contains an escape sequence: the response is rejected, a page is sent, and the next response is accepted.',
     hostile,
     policy: { automation: 'approve' },
     play: async (stage) => {
@@ -78,7 +78,7 @@ export const hostileWords: readonly Scenario[] = [
   {
     name: 'hostile-words-in-the-switch',
     about:
-      'The switch is at `observe`, for a reason that would forge a page, when the primary is lost: the page quotes it harmlessly.',
+      'The automation switch is set to `observe`, with a reason that would forge a page, when the primary goes down: the page quotes it safely.',
     hostile,
     play: async (stage) => {
       const switched = { automation: 'observe', reason: hostile.join('\n').slice(0, 200), by: terminal };
@@ -92,7 +92,7 @@ export const hostileWords: readonly Scenario[] = [
   },
   {
     name: 'hostile-acknowledgement',
-    about: 'The acknowledgement of a promotion holds commands and paths: it does not end the cooldown.',
+    about: 'An acknowledgement contains commands and paths: it does not end the cooldown.',
     hostile,
     play: async (stage) => {
       await loseAndBeReplaced(stage);
@@ -111,7 +111,7 @@ export const hostileWords: readonly Scenario[] = [
   {
     name: 'hostile-alarm-names',
     about:
-      'ReceiveAlarm gets alarms whose names are commands and paths, and then the primary is really lost: promoted once.',
+      'ReceiveAlarm gets alarms whose names are commands and paths, and then the primary is really lost: there is one promotion.',
     hostile,
     play: async (stage) => {
       const own = names.primaryDownAlarm(stage.datastore);
@@ -126,7 +126,7 @@ export const hostileWords: readonly Scenario[] = [
   {
     name: 'hostile-published-record',
     about:
-      'Somebody overwrites the published records with hosts and Regions that are commands: none is copied, and the real ones are published again.',
+      'Someone overwrites the published records with hosts and Regions that are commands: none is copied, and the real ones are published again.',
     hostile,
     play: async (stage) => {
       const { primary, preferred } = stage;
@@ -150,7 +150,7 @@ export const hostileWords: readonly Scenario[] = [
   {
     name: 'hostile-words-of-a-cache',
     about:
-      'The cache of the secondary refuses everything with errors that would forge a page, in a loss that ends: nothing is promoted.',
+      'During a temporary outage, the secondary cache rejects every command with errors that would forge a page: nothing is promoted.',
     hostile,
     play: async (stage) => {
       const { caches, preferred, primary } = stage;

@@ -7,13 +7,13 @@ import { minute, second } from './moves.ts';
 const home = 'us-east-1';
 const sample = 'item:0';
 
-/** The cluster to which both parameters and the DNS record lead, if they agree. */
+/** The cluster that both parameters and the DNS record point to, if they agree. */
 const inUse = ({ see, regions }: Stage): ClusterRef | undefined => {
   const hosts = new Set([see.record(), ...regions.map((region) => see.published(region)?.primary)]);
   return hosts.size === 1 ? see.clusterAt([...hosts][0]) : undefined;
 };
 
-/** The first restore at home that a page has offered since a time. */
+/** The first restore in the home Region that a page has offered since the given time. */
 const offeredSince = ({ see }: Stage, since: number): string | undefined =>
   see
     .pages()
@@ -21,7 +21,10 @@ const offeredSince = ({ see }: Stage, since: number): string | undefined =>
     .flatMap(({ detail }) => String(detail?.message).match(/gdf restore .*/g) ?? [])
     .find((line) => line.includes(home) && !line.includes('--dry-run'));
 
-/** The cache dies, and its restore is interrupted. People then do what the next page says, and delete the dead cluster. */
+/**
+ * The cache dies, and its restore is interrupted. Operators then do what the next page says, and delete the dead
+ * cluster.
+ */
 const surviveOne = async (stage: Stage, gdf: Gdf['run'], how: Interruption): Promise<void> => {
   const { caches, see, elasticache, until } = stage;
   const patience = { within: 15 * minute, every: 5 * second };
@@ -50,7 +53,7 @@ const surviveOne = async (stage: Stage, gdf: Gdf['run'], how: Interruption): Pro
 
 export const interruptedRestores: readonly Scenario[] = sequels.map((sequel) => ({
   name: `each-step-of-a-restore-${sequel === 'keeps dying' ? '' : 'dies-and-'}${sequel.replace(' ', '-')}`,
-  about: `A cache with a spare dies again and again. Each time, another step of its restore dies before or after its effect, and ${sequel}. People do what the pages say, and clients get the data in their own Region.`,
+  about: `A cache with a spare fails repeatedly. Each time, a different restore step crashes before or after its effect, and ${sequel}. Operators follow the pages, and clients get the data in their own Region.`,
   shape: 'spares',
   play: async (stage) => {
     const short = 20 * second;

@@ -17,7 +17,7 @@ export const journals: readonly Scenario[] = [
   },
   {
     name: 'first-deploy-while-the-primary-is-black',
-    about: 'Nothing was ever published, and the primary Region is down: no endpoint is published or promoted.',
+    about: 'Nothing has ever been published, and the primary Region is down: nothing is published or promoted.',
     play: async (stage) => {
       await forgetEverything(stage);
       losePrimary(stage);
@@ -28,7 +28,7 @@ export const journals: readonly Scenario[] = [
   {
     name: 'journal-restored-from-a-backup',
     about:
-      'The journal of the new primary is restored from a backup that is older than the promotion: nothing automatic happens any more, and people are paged.',
+      "The new primary's journal is restored from a backup that predates the promotion: automation stops, and a page is sent.",
     play: async (stage) => {
       const restore = stage.journals.save(stage.preferred);
       await loseAndBeReplaced(stage);
@@ -42,7 +42,7 @@ export const journals: readonly Scenario[] = [
   {
     name: 'journal-restored-then-loss',
     about:
-      'The journal of the secondary is restored from a backup that is older than its last promotion, and the primary is lost once more: nothing is promoted without people.',
+      "The secondary's journal is restored from a backup that predates its last promotion, and the primary goes down again: nothing is promoted automatically.",
     policy: { cooldown: 60 },
     play: async (stage) => {
       const restore = stage.journals.save(stage.preferred);
@@ -60,7 +60,7 @@ export const journals: readonly Scenario[] = [
   {
     name: 'journal-restored-people-confirm',
     about:
-      'A journal was restored from an old backup, and a person confirms what is published: it is published again, under a new epoch.',
+      'A journal was restored from an old backup, and an operator confirms what is published: it is published again, under a new epoch.',
     play: async (stage) => {
       const restore = stage.journals.save(stage.preferred);
       await loseAndBeReplaced(stage);
@@ -76,7 +76,7 @@ export const journals: readonly Scenario[] = [
   {
     name: 'journal-item-deleted-while-a-run-holds-it',
     about:
-      'Somebody deletes the claim between assessment and promotion: the run stops before its call, and the next one promotes.',
+      'Someone deletes the claim between assessment and promotion: the run stops before its call, and the next one promotes.',
     play: async (stage) => {
       afterStep(stage, { step: 'AssessHealth' }, () => stage.journals.forget(stage.preferred, 'incident'));
       losePrimary(stage);
@@ -87,7 +87,7 @@ export const journals: readonly Scenario[] = [
   {
     name: 'journal-item-deleted-after-the-call',
     about:
-      'Somebody deletes the noted call right after it was made: it is not made again, and people publish the new primary.',
+      'Someone deletes the record of the promotion call right after it was made: the call is not repeated, and an operator publishes the new primary.',
     play: async (stage) => {
       afterStep(stage, { step: 'PromoteRegion' }, () => stage.journals.forget(stage.preferred, 'incident'));
       losePrimary(stage);
@@ -99,11 +99,11 @@ export const journals: readonly Scenario[] = [
   },
   {
     name: 'probe-memory-deleted-in-a-loss',
-    about: 'Somebody deletes what Probe remembers while the primary Region is lost: nothing is promoted automatically.',
+    about: "Someone deletes Probe's stored state while the primary Region is down: nothing is promoted automatically.",
     play: async (stage) => {
       losePrimary(stage);
       await stage.advance(10_000);
-      // A check that is under way writes its memory back.
+      // A running check writes its state back.
       for (const ms of [0, 3000, 3000]) {
         await stage.advance(ms);
         stage.journals.forget(stage.preferred, 'probe');
@@ -115,7 +115,7 @@ export const journals: readonly Scenario[] = [
   {
     name: 'reconcile-memory-deleted',
     about:
-      'People promote the secondary, and somebody deletes what Reconcile remembers of its role: the Regions agree in the end, or people are paged.',
+      "An operator promotes the secondary, and someone deletes Reconcile's record of its role: the Regions converge, or a page is sent.",
     play: async (stage) => {
       await stage.people.promote(stage.preferred);
       stage.journals.forget(stage.preferred, 'reconcile');

@@ -12,12 +12,12 @@ const untilAsked = async (stage: Stage, promotion: 'refused' | 'sticks' = 'refus
   await untilPaged(stage, question);
 };
 
-/** A promotion leads to no writes, and people decide whether the Region leaves its Global Datastore. */
+/** A promotion does not restore writes, and an operator decides whether the Region leaves its Global Datastore. */
 export const lastResort: readonly Scenario[] = [
   {
     name: 'separated-then-old-region-back',
     about:
-      'The promotion is refused, and people approve the separation: it is published, and stays so when the old Region is back, whose own key then names the new primary.',
+      'The promotion is rejected, and an operator approves a separation: the cluster is published and stays published when the old Region recovers, whose key then points to the new primary.',
     policy,
     play: async (stage) => {
       await untilAsked(stage);
@@ -37,7 +37,7 @@ export const lastResort: readonly Scenario[] = [
   {
     name: 'separation-declined',
     about:
-      'People decline the separation: nothing is separated, a page says what is left to do, and they are not asked again.',
+      'An operator declines the separation: nothing is separated, a page lists the remaining options, and approval is not requested again.',
     policy,
     play: async (stage) => {
       await untilAsked(stage);
@@ -50,7 +50,7 @@ export const lastResort: readonly Scenario[] = [
   },
   {
     name: 'separation-unanswered',
-    about: 'Nobody answers the question about separation: nothing is separated, and people are paged.',
+    about: 'Nobody responds to the approval request for a separation: nothing is separated, and a page is sent.',
     policy,
     play: async (stage) => {
       await untilAsked(stage);
@@ -60,7 +60,7 @@ export const lastResort: readonly Scenario[] = [
   },
   {
     name: 'separation-refused-by-elasticache',
-    about: 'People approve the separation and ElastiCache refuses it: it is called once, and people are paged.',
+    about: 'Operators approve the separation and ElastiCache rejects it: it is called once, and a page is sent.',
     policy,
     play: async (stage) => {
       stage.elasticache.behaviour.disassociateWhilePrimaryDark = 'refused';
@@ -73,7 +73,8 @@ export const lastResort: readonly Scenario[] = [
   },
   {
     name: 'separation-approved-while-switched-off',
-    about: 'The switch is turned off before people approve the separation: nothing is separated, and they are paged.',
+    about:
+      'The automation switch is turned off before operators approve the separation: nothing is separated, and they are paged.',
     policy,
     play: async (stage) => {
       await untilAsked(stage);
@@ -88,13 +89,13 @@ export const lastResort: readonly Scenario[] = [
   {
     name: 'separation-approved-after-the-primary-is-back',
     about:
-      'People approve the separation when the old primary is back: the evidence is read again, and nothing is separated.',
+      'Operators approve the separation when the old primary is back: the evidence is read again, and nothing is separated.',
     policy,
     play: async (stage) => {
       await untilAsked(stage);
       stage.network.heal(stage.primary);
-      // Data arrives from the old primary again, so no more is lost than people accepted. This alone must not justify a
-      // separation.
+      // Data arrives from the old primary again, so no more is lost than operators accepted. This alone must not
+      // justify a separation.
       await stage.advance(2 * minute);
       await stage.people.approve(stage.preferred, 'ann');
       await stage.advance(5 * minute);
@@ -104,7 +105,7 @@ export const lastResort: readonly Scenario[] = [
   {
     name: 'separation-answer-lost',
     about:
-      'People approve the separation, and the answer to its call is lost: the result is read, and it is called once.',
+      'Operators approve the separation, and the answer to its call is lost: the result is read, and it is called once.',
     policy,
     play: async (stage) => {
       await untilAsked(stage);
@@ -117,7 +118,7 @@ export const lastResort: readonly Scenario[] = [
   {
     name: 'separation-run-stopped-after-its-call',
     about:
-      'The run that separated is stopped right after its call: Reconcile publishes the Region, which now stands alone.',
+      'The run is stopped right after its separation call: Reconcile publishes the Region, which is now standalone.',
     policy,
     play: async (stage) => {
       await untilAsked(stage);
@@ -136,7 +137,7 @@ export const lastResort: readonly Scenario[] = [
   {
     name: 'separation-approved-after-the-promotion-took-effect',
     about:
-      'The promotion takes effect while people think about the separation: it is published, and their answer separates nothing.',
+      'The promotion takes effect while the separation is waiting for approval: it is published, and the approval does not separate anything.',
     policy,
     play: async (stage) => {
       await untilAsked(stage, 'sticks');
@@ -149,8 +150,7 @@ export const lastResort: readonly Scenario[] = [
   },
   {
     name: 'separation-never-asked-by-policy',
-    about:
-      'The policy does not allow separation: people are paged about the refused promotion, and nobody asks them to separate.',
+    about: 'The policy does not allow separation: the rejected promotion is paged, and a separation is not proposed.',
     play: async (stage) => {
       stage.elasticache.behaviour.failoverWhilePrimaryDark = 'refused';
       losePrimary(stage);

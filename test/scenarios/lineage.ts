@@ -22,7 +22,7 @@ export const lineage: readonly Scenario[] = [
   {
     name: 'rollback-after-a-flush',
     about:
-      'A flushed cache fills again, and its backup is suspect until people accept the loss. Then they roll back to the backup before it. A backup follows the move, and is good although it is smaller.',
+      'A flushed cache refills, and its backup is suspect until an operator accepts the loss. The operator then rolls back to the previous backup. The backup after the cutover is good, although it is smaller.',
     shape: 'backups',
     play: async (stage) => {
       const { caches } = stage.of('catalog');

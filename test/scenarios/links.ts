@@ -5,7 +5,8 @@ import { losePrimary, minute, second, staysFor, untilPaged, untilPublished } fro
 export const links: readonly Scenario[] = [
   {
     name: 'only-the-link-cut',
-    about: 'Only the link between the two Regions is cut: clients are fine, nothing is promoted, people are paged.',
+    about:
+      'There is only a network partition between the two Regions: clients are unaffected, nothing is promoted, and a page is sent.',
     play: async (stage) => {
       stage.network.cut(stage.primary, stage.preferred);
       await staysFor(stage, 8 * minute);
@@ -15,7 +16,7 @@ export const links: readonly Scenario[] = [
   {
     name: 'link-cut-then-real-loss',
     about:
-      'The link has been cut for four to ten minutes, while clients wrote on, when the primary Region goes down behind it: what they wrote is lost, so people are asked.',
+      'The primary Region goes down after a network partition of four to ten minutes, during which clients kept writing: those writes would be lost, so approval is requested.',
     play: async (stage) => {
       stage.network.cut(stage.primary, stage.preferred);
       await staysFor(stage, (4 + 6 * stage.random()) * minute);
@@ -29,7 +30,7 @@ export const links: readonly Scenario[] = [
   {
     name: 'both-regions-blame-each-other',
     about:
-      'The link is cut, both Regions are healthy, and people start a run in each: each takes the other for lost, and nothing is promoted.',
+      'During a network partition between two healthy Regions, an operator starts a run in each: each Region considers the other down, and nothing is promoted.',
     play: async (stage) => {
       stage.network.cut(stage.primary, stage.preferred);
       await stage.advance(minute);
@@ -42,7 +43,7 @@ export const links: readonly Scenario[] = [
   {
     name: 'people-insist-while-the-loss-grows',
     about:
-      'The link has been cut for eight minutes, and clients still write to the old primary. People start a run, and somebody else approves minutes later: the answer counts, though more is lost by then.',
+      'Eight minutes into a network partition, clients are still writing to the old primary. An operator starts a run, and another approves minutes later: the approval is valid, although the loss has grown.',
     play: async (stage) => {
       stage.network.cut(stage.primary, stage.preferred);
       await staysFor(stage, 8 * minute);
@@ -62,7 +63,7 @@ export const links: readonly Scenario[] = [
   {
     name: 'blips-that-add-up',
     about:
-      'Ten short outages, together longer than the persistence: each good check ends an outage, so nothing is promoted.',
+      'Ten short outages add up to more than the persistence: each successful check ends an outage, so nothing is promoted.',
     play: async (stage) => {
       for (let times = 0; times < 10; times += 1) {
         losePrimary(stage);
@@ -75,7 +76,7 @@ export const links: readonly Scenario[] = [
   },
   {
     name: 'heir-cut-from-everybody',
-    about: 'The secondary Region reaches nobody: it cannot confirm a loss, and promotes nothing.',
+    about: 'The secondary Region is isolated: it cannot confirm an outage, and does not promote itself.',
     play: async (stage) => {
       for (const place of [stage.primary, stage.witness, 'outside', 'route53'])
         stage.network.cut(stage.preferred, place);
@@ -86,7 +87,7 @@ export const links: readonly Scenario[] = [
   {
     name: 'replication-stopped-clients-fine',
     about:
-      'Only the replication is cut: the primary is reached, so people are paged that it is broken, and nothing is promoted.',
+      'Only replication is cut: the primary is reachable, so the broken replication is paged and nothing is promoted.',
     play: async (stage) => {
       stage.network.cut(stage.primary, stage.preferred, 'replication');
       await staysFor(stage, 8 * minute);

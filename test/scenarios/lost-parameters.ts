@@ -15,7 +15,7 @@ const valueIn = (stage: Stage, region: string): string =>
     )?.detail?.value,
   );
 
-/** Somebody replaces or deletes a Region's parameter. The next value there must be the one that it had. */
+/** Someone replaces or deletes a Region's parameter. The next value written there must be the previous one. */
 const loseAndGetBack = async (stage: Stage, region: string, text?: string): Promise<void> => {
   const before = valueIn(stage, region);
   await stage.people.putParameter(region, parameter, text);
@@ -26,7 +26,7 @@ const loseAndGetBack = async (stage: Stage, region: string, text?: string): Prom
 export const parameterOfACacheLost: Scenario = {
   name: 'parameter-of-a-cache-lost',
   about:
-    'After a restore, a parameter is deleted, garbled or rolled back while the other Region is not responding: each Region puts back what it had.',
+    'After a restore, a parameter is deleted, corrupted or rolled back while the other Region is not responding: each Region restores its previous value.',
   shape: 'backups',
   play: async (stage) => {
     await start(stage, home, 'backup');

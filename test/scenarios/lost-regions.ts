@@ -15,7 +15,7 @@ import {
 
 const back = (name: string, about: string, wait: (stage: Stage) => Promise<void>): Scenario => ({
   name: `old-primary-back-after-${name}`,
-  about: `The replaced primary Region comes back ${about} after the promotion, with its old view: it follows, and changes nothing.`,
+  about: `The replaced primary Region recovers ${about} after the promotion, with a stale view: it rejoins and does not change anything.`,
   play: async (stage) => {
     losePrimary(stage);
     await untilPublished(stage);
@@ -32,7 +32,7 @@ const back = (name: string, about: string, wait: (stage: Stage) => Promise<void>
  */
 const backAfter = (step: AutomaticStep, promotions: 0 | 1): Scenario => ({
   name: `primary-back-after-${kebab(step)}`,
-  about: `The primary Region comes back as soon as ${step} has ended: ${promotions === 0 ? 'its evidence is gone, nothing is promoted' : 'the promotion that was called is finished, once'}.`,
+  about: `The primary Region comes back right after ${step}: ${promotions === 0 ? 'its evidence is gone, nothing is promoted' : 'the promotion that was called is finished, once'}.`,
   play: async (stage) => {
     afterStep(stage, { step }, () => stage.network.heal(stage.primary));
     losePrimary(stage);
@@ -45,7 +45,8 @@ const backAfter = (step: AutomaticStep, promotions: 0 | 1): Scenario => ({
 export const lostRegions: readonly Scenario[] = [
   {
     name: 'api-black-data-fine',
-    about: "The primary Region's APIs answer nobody while its data plane goes on: data arrives, nothing is promoted.",
+    about:
+      "The primary Region's APIs stop responding while its data plane keeps working: data arrives, and nothing is promoted.",
     play: async (stage) => {
       const heal = stage.faults.add({ region: stage.primary, callers: 'functions' }, { kind: 'timeout-before' });
       await staysFor(stage, 6 * minute);
@@ -56,7 +57,7 @@ export const lostRegions: readonly Scenario[] = [
   {
     name: 'primary-frozen',
     about:
-      'The primary cache is frozen: TCP connects, and nothing answers. Own reach and clients confirm it: promoted once.',
+      "The primary cache is frozen: TCP connects, but nothing responds. The standby's own check and the clients confirm the outage, so there is one promotion.",
     play: async (stage) => {
       stage.caches.pause(stage.primary);
       await untilPublished(stage);
@@ -70,7 +71,7 @@ export const lostRegions: readonly Scenario[] = [
   {
     name: 'both-members-black-the-heir-returns',
     about:
-      'Both member Regions go down, and only the secondary comes back: it is promoted. People are asked where nothing shows how long the primary served.',
+      'Both member Regions go down, and only the secondary recovers: it is promoted. Approval is requested if it is unknown how long the primary kept serving.',
     play: async (stage) => {
       for (const region of stage.regions) stage.network.blackout(region);
       await stage.advance(6 * minute);

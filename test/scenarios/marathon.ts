@@ -17,7 +17,7 @@ interface Lap {
   readonly standby: string;
 }
 
-/** Begins a further fault. The returned function ends it. */
+/** Injects an additional fault. The returned function ends it. */
 type Companion = (stage: Stage, lap: Lap) => () => void;
 
 const nothing: Companion = () => () => {};
@@ -58,13 +58,13 @@ const companions: readonly Companion[] = [
 ];
 
 /**
- * Loses the primary Region of one world again and again. The cooldown is one minute, so that no quiet hour must be
- * played or skipped. The demo's cooldown of one hour is the same comparison with another number. Every promotion must
- * still keep the cooldown, and everything that happens between two losses is played in full.
+ * Repeatedly takes down the primary Region in one world. The cooldown is one minute, so that there is no idle hour to
+ * simulate or skip. The demo's one-hour cooldown is the same comparison with a different number. Every promotion must
+ * still respect the cooldown, and everything between two outages is simulated in full.
  */
 export const marathon: Scenario = {
   name: 'marathon',
-  about: `The primary Region is lost ${LAPS} times in a row, with one further fault in half of the laps: each time the other one promotes itself, everything agrees, and then that one is lost.`,
+  about: `The primary Region goes down ${LAPS} times in a row, with an additional fault in half of the laps: each time, the other Region promotes itself, everything converges, and that Region then goes down.`,
   policy: { cooldown: 60, poll: 20 },
   pace: { writeEveryMs: 10_000, lookEveryMs: 10_000 },
   play: async (stage) => {
@@ -88,7 +88,7 @@ const play = async (stage: Stage): Promise<void> => {
 };
 
 /**
- * AWS states less than a minute until the new primary takes writes. Users have seen up to two minutes until the API
+ * AWS states less than a minute until the new primary accepts writes. Users have seen up to two minutes until the API
  * shows the new roles. Each lap has its own delays.
  */
 const promotionDelays = ({ random }: Stage): Partial<Delays> => {
@@ -100,9 +100,9 @@ const hasTakenOver = ({ see }: Stage, { standby }: Lap): boolean =>
   see.writer() === standby && see.published(standby)?.primaryRegion === standby;
 
 /**
- * Whether the endpoint is published everywhere, the DNS record has moved, data arrives at the old primary within the
- * loss limit, and nothing runs. If the next loss came earlier, the other Region would not know how far it is behind,
- * and would ask people.
+ * Whether the endpoint is published everywhere, the DNS record has moved, data reaches the old primary within the loss
+ * limit, and nothing is running. If the next outage came earlier, the other Region could not determine its lag and
+ * would request approval.
  */
 const isAgreed = (stage: Stage, { lost, standby }: Lap): boolean => {
   const { see } = stage;

@@ -1,7 +1,7 @@
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { minute, second, untilPaged, untilPublished, untilSettled } from './moves.ts';
 
-/** A request that moves a healthy primary. It overrides the guards against that, so a second person is asked. */
+/** A request that moves a healthy primary. It overrides the guards against that, so a second person must approve. */
 const move = {
   override: ['DataStillArriving', 'TooFewConfirmations', 'NotPersistent'],
   reason: 'maintenance',
@@ -18,7 +18,7 @@ const moveTo = async (stage: Stage, region: string): Promise<void> => {
   await stage.people.approve(region, 'bob');
 };
 
-/** Waits until every Region publishes the cluster that takes writes. */
+/** Waits until every Region publishes the cluster that accepts writes. */
 const untilClientsAreLed = (stage: Stage, within: number): Promise<void> =>
   stage.until(
     'every Region leads clients to the primary',
@@ -32,7 +32,7 @@ const loseAgain = async (stage: Stage): Promise<void> => {
   await stage.advance(2 * minute);
 };
 
-/** Ordinary actions of people at the wrong moment. Clients must still be led to the cluster that takes writes. */
+/** Ordinary operator actions at the wrong moment. Clients must still be pointed to the cluster that accepts writes. */
 export const movesByPeople: readonly Scenario[] = [
   {
     name: 'plain-run-while-a-colleague-moves-the-primary',
@@ -48,7 +48,8 @@ export const movesByPeople: readonly Scenario[] = [
   },
   {
     name: 'moved-there-and-back-within-a-minute',
-    about: 'People promote the secondary and, as soon as it takes writes, the old primary again: clients follow.',
+    about:
+      'An operator promotes the secondary and, as soon as it accepts writes, the old primary again: clients follow.',
     play: async (stage) => {
       await moveTo(stage, stage.preferred);
       await stage.until('the secondary takes writes', () => stage.see.writer() === stage.preferred, {
@@ -63,7 +64,7 @@ export const movesByPeople: readonly Scenario[] = [
   {
     name: 'promoted-home-while-automation-was-off',
     about:
-      'People move the primary, and an hour later promote it home, while every switch is off: turned on, it follows.',
+      'With every automation switch off, an operator moves the primary and promotes the home Region an hour later: automation catches up once it is turned on.',
     play: async (stage) => {
       for (const region of stage.regions) await stage.people.turnSwitch(region, 'off');
       await moveTo(stage, stage.preferred);
@@ -79,7 +80,7 @@ export const movesByPeople: readonly Scenario[] = [
   {
     name: 'parameter-deleted-as-the-old-primary-returns',
     about:
-      'The new parameter is deleted while the old Region returns with a view of before: the new primary publishes itself.',
+      'The new parameter is deleted while the old Region recovers with a stale view: the new primary publishes itself.',
     play: async (stage) => {
       stage.elasticache.delays.viewConvergence = minute;
       await loseAgain(stage);
@@ -93,7 +94,7 @@ export const movesByPeople: readonly Scenario[] = [
   {
     name: 'plain-run-in-a-region-that-was-replaced',
     about:
-      'The lost Region is back, but cannot see the new primary: a plain run there holds, and names the new primary.',
+      'The failed Region has recovered but cannot reach the new primary: a plain run there is held, and identifies the new primary.',
     play: async (stage) => {
       stage.network.route53('up');
       await loseAgain(stage);
@@ -109,7 +110,7 @@ export const movesByPeople: readonly Scenario[] = [
   {
     name: 'old-primary-back-while-the-new-one-is-lost',
     about:
-      'The new primary is lost too, and the old one returns alone: a plain run there holds, and names the new one.',
+      'The new primary also goes down, and only the old one recovers: a plain run there is held, and identifies the new primary.',
     play: async (stage) => {
       stage.network.route53('up');
       await loseAgain(stage);
@@ -127,7 +128,7 @@ export const movesByPeople: readonly Scenario[] = [
   },
 ];
 
-/** Repeats a promotion until ElastiCache accepts it, because ElastiCache refuses one while another is under way. */
+/** Repeats a promotion until ElastiCache accepts it, because ElastiCache rejects one while another is in progress. */
 const promoteOnceAccepted = async (stage: Stage, region: string): Promise<void> => {
   const isRefused = await stage.people.promote(region).then(
     () => false,

@@ -29,7 +29,7 @@ export const losePrimary = (stage: Stage): void => stage.network.blackout(stage.
 export const untilPublished = (stage: Stage, region = stage.preferred, within = hour): Promise<void> =>
   stage.until(`${region} publishes itself`, () => stage.see.published(region)?.primaryRegion === region, { within });
 
-/** The epoch that a Region publishes, as the key holds it. */
+/** The epoch that a Region publishes, in the form stored in the key. */
 export const epochIn = ({ see }: Stage, region: string): string => {
   const epoch = see.published(region)?.epoch;
   return epoch ? `${epoch.counter} ${epoch.region}` : 'no epoch';
@@ -54,19 +54,19 @@ export const loseAndBeReplaced = async (stage: Stage): Promise<void> => {
   await stage.advance(minute);
 };
 
-/** Returns a function that says whether people in a Region have been asked for approval since this call. */
+/** Returns a function that reports whether a Region has requested approval since this call. */
 const watchForRequest = (stage: Stage, region: string): (() => boolean) => {
   const from = stage.see.pages(region).length;
   const isRequest = ({ detail }: Entry): boolean => String(detail?.subject).startsWith('APPROVE?');
   return () => stage.see.pages(region).slice(from).some(isRequest);
 };
 
-/** Waits until people in a Region are asked for approval. An earlier request does not count. */
+/** Waits until a Region requests approval. An earlier request does not count. */
 export const untilAsked = (stage: Stage, region = stage.preferred): Promise<void> =>
   stage.until(`people in ${region} are asked`, watchForRequest(stage, region), { within: hour });
 
 /**
- * Like `untilPublished`, but if people are asked first, they approve. They are asked if more may be lost than the
+ * Like `untilPublished`, but approves if approval is requested first. That happens if the possible loss exceeds the
  * limit.
  */
 export const untilPublishedWithApproval = async (stage: Stage, region = stage.preferred): Promise<void> => {
@@ -78,7 +78,7 @@ export const untilPublishedWithApproval = async (stage: Stage, region = stage.pr
 };
 
 /**
- * Lets a long quiet time pass. Clients stay active, but schedules fire only in the last five minutes, which saves
+ * Lets a long idle period pass. Clients stay active, but schedules fire only in the last five minutes, to save
  * computation.
  */
 export const quietly = async (stage: Stage, ms: number): Promise<void> => {
@@ -97,7 +97,7 @@ export const untilPaged = (stage: Stage, words: string, within = hour): Promise<
     { within },
   );
 
-/** Lets time pass, and throws if the primary has moved meanwhile. */
+/** Lets time pass, and throws if the primary has moved in the meantime. */
 export const staysFor = async (stage: Stage, ms: number): Promise<void> => {
   const before = stage.see.writer();
   await stage.advance(ms);
@@ -105,12 +105,12 @@ export const staysFor = async (stage: Stage, ms: number): Promise<void> => {
   if (after !== before) throw new Error(`${after} took over from ${before}, and nothing was to be promoted`);
 };
 
-/** The steps of a run before it has noted a promotion call in the journal. */
+/** The steps of a run before it has recorded a promotion call in the journal. */
 const beforeTheCall: readonly string[] = ['OpenIncident', 'AssessHealth', 'RequestApproval'];
 
 /**
- * Acts once, as soon as a step has answered and before the next step calls anything. Up to the promotion call, only the
- * run that holds the claim counts. From then on, only the run that made the call counts.
+ * Acts once, after a step has returned and before the next step makes any call. Before the promotion call, only the run
+ * that holds the claim counts. After it, only the run that made the call counts.
  */
 export const afterStep = (
   stage: Stage,
@@ -128,12 +128,12 @@ export const afterStep = (
   });
 };
 
-/** Does something that AWS may refuse, and ignores a refusal. */
+/** Performs an action and ignores a rejection by AWS. */
 export const attempt = async (deed: () => Promise<unknown>): Promise<void> => {
   await deed().catch(() => {});
 };
 
-/** The execution that runs now in a Region. Throws if there is none. */
+/** Returns the execution that is currently running in a Region. Throws if there is none. */
 export const runningIn = (stage: Stage, region = stage.preferred): string => {
   const running = stage.see.executions(region).findLast(({ status }) => status === 'RUNNING');
   if (!running) throw new Error(`nothing runs in ${region}`);

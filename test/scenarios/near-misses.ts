@@ -17,7 +17,7 @@ const blip: Trouble = async (stage, persistenceMs) => {
   if (lastsMs < persistenceMs && isCalled()) throw new Error(`a blackout of ${lastsMs} ms led to a promotion`);
 };
 
-/** The primary serves its own clients all the time, so the checkers accept no promotion. */
+/** The primary keeps serving its own clients, so the checkers do not allow a promotion. */
 const flappingLink: Trouble = async (stage, persistenceMs) => {
   for (let flaps = 0; flaps < 2; flaps += 1) {
     stage.network.cut(stage.primary, stage.preferred);
@@ -27,7 +27,7 @@ const flappingLink: Trouble = async (stage, persistenceMs) => {
   }
 };
 
-/** Trouble that ends close to the moment of the promotion call. Each seed plays another case. */
+/** Disruptions that end close to the promotion call. Each seed runs a different case. */
 export const nearMisses: Scenario = {
   name: 'trouble-around-the-persistence',
   about:

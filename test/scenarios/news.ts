@@ -11,11 +11,11 @@ const pagedOnce = async (stage: Stage, words: string, within: number): Promise<v
   if (count() > 1) throw new Error(`${count()} pages on ${words}`);
 };
 
-/** What people must hear although no run has a reason to page it, and what they must not hear. */
+/** Events that must be paged although no run reports them, and events that must not be paged. */
 export const news: readonly Scenario[] = [
   {
     name: 'emptied-without-an-outage',
-    about: 'The nodes of the primary restart within seconds, and come back empty: people hear of it, once.',
+    about: "The primary's nodes restart within seconds and come back empty: this is paged once.",
     ...byDefault,
     play: async (stage) => {
       stage.caches.kill(stage.primary);
@@ -27,7 +27,8 @@ export const news: readonly Scenario[] = [
   },
   {
     name: 'one-of-two-standbys-away',
-    about: 'The preferred one of two standbys is down: the primary says so within 15 minutes, and when it is back.',
+    about:
+      'The preferred of two standbys is down: the primary Region reports this within 15 minutes, and again when it recovers.',
     shape: 'three',
     profile: 'economy',
     play: async (stage) => {
@@ -40,7 +41,7 @@ export const news: readonly Scenario[] = [
   },
   {
     name: 'backed-up-cache-loses-its-protection',
-    about: 'A cache no standby comes back empty, and then the Region of its restore is away: people hear of each.',
+    about: 'A cache without a standby comes back empty, and its recovery Region then goes down: both are paged.',
     shape: 'backups',
     play: async (stage) => {
       const cluster = { region: stage.primary, id: 'catalog-use1' };
@@ -58,7 +59,7 @@ export const news: readonly Scenario[] = [
   {
     name: 'asked-about-each-outage',
     about:
-      'A Region is lost three times. People decline the first question, and ignore the second: they are asked each time.',
+      'A Region goes down three times. An operator declines the first approval request and ignores the second: approval is requested each time.',
     shape: 'default',
     profile: 'fast',
     play: async (stage) => {
@@ -79,7 +80,7 @@ export const news: readonly Scenario[] = [
   },
   {
     name: 'switchover-is-no-outage',
-    about: 'A switchover takes two minutes: afterwards no Region has noted an outage.',
+    about: 'A switchover takes two minutes: no Region records an outage.',
     ...byDefault,
     play: async (stage) => {
       Object.assign(stage.elasticache.delays, { promotionWritable: 2 * minute, promotionVisible: 2 * minute });

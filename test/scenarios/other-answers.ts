@@ -3,12 +3,12 @@ import { mustSay } from '../stage/actors/gdf.ts';
 import type { Scenario } from '../stage/stage.ts';
 import { losePrimary, minute, untilPaged, untilPublished } from './moves.ts';
 
-/** ElastiCache answers as public tests of it expect, and not as the sandbox does by default. */
+/** ElastiCache responds as its public tests expect, rather than as the sandbox does by default. */
 export const otherAnswers: readonly Scenario[] = [
   {
     name: 'elasticache-asks-to-try-again',
     about:
-      'ElastiCache lists no unknown snapshot, shows no snapshot in the status of a group, and defers the creation of a cluster three times: the backup and its test work.',
+      "ElastiCache returns an empty list for an unknown snapshot, does not show snapshots in a group's status, and defers a cluster's creation three times: the backup and its test succeed.",
     shape: 'backups',
     profile: 'economy',
     pace: { writeEveryMs: minute, lookEveryMs: minute },
@@ -28,7 +28,7 @@ export const otherAnswers: readonly Scenario[] = [
   {
     name: 'modifying-after-a-separation',
     about:
-      'The Global Datastore stays modifying long after a member has left: that member is published, also by the old Region when it is back.',
+      'The Global Datastore stays modifying long after a member has left: that member is published, including by the old Region when it recovers.',
     policy: { separation: 'approve', promotion: 60 },
     play: async (stage) => {
       stage.elasticache.delays.disassociateSettled = 6 * minute;

@@ -17,7 +17,8 @@ const untilEnded = ({ until, see }: Stage, arn: string): Promise<void> =>
 
 /** An outage requires a regular game day that has passed. */
 export const passPlainGameDay = async (stage: Stage): Promise<void> => {
-  // The first pass of `Reconcile` may find no parameter yet. The outage that it notes holds a game day until its next pass.
+  // The first `Reconcile` pass may not find a parameter yet. The outage that it records blocks a game day until its
+  // next pass.
   const isServed = () => stage.see.incident(away).outage?.downSince === undefined;
   await stage.until('no outage is noted', isServed, { within: 2 * minute, every: second });
   const { delays } = stage.elasticache;
@@ -37,7 +38,7 @@ const untilCalled = (stage: Stage, since: number): Promise<void> =>
 const untilPaused = (stage: Stage): Promise<void> =>
   stage.until('writes are paused', () => stage.see.incident(away).gameDayPause !== undefined, { within: minute });
 
-/** Fails unless both Regions take and copy a write now. */
+/** Fails unless a write is currently accepted and replicated to the other Region. */
 const expectWritesToFlow = async ({ caches, see, advance }: Stage): Promise<void> => {
   const isTaken = await caches.write(home, 'after the pause');
   await advance(second);
@@ -45,11 +46,11 @@ const expectWritesToFlow = async ({ caches, see, advance }: Stage): Promise<void
 };
 
 interface Day extends Partial<Pick<Scenario, 'shape' | 'policy' | 'profile' | 'gameDays'>> {
-  /** What is different before the outage begins. */
+  /** Changes to make before the outage begins. */
   readonly arrange?: (stage: Stage) => unknown;
-  /** What happens once it is started. */
+  /** Actions to take once the game day has started. */
   readonly during?: (stage: Stage, day: { readonly arn: string; readonly since: number }) => Promise<unknown>;
-  /** How many promotions follow the two of the plain game day, and where the primary is in the end. */
+  /** The number of promotions after the regular game day's two, and the final primary Region. */
   readonly ends: readonly [promotions: number, primary: string];
   readonly pages: readonly string[];
 }
@@ -88,15 +89,15 @@ const passed = {
 const unmoved = [0, home] as const;
 const defaults = { shape: 'default', gameDays: true, policy: { persistence: 120, lossLimit: 180 } } as const;
 
-/** Game days with an outage: writes pause in both Regions, until the unchanged failover has moved the primary. */
+/** Game days with an outage: writes pause in both Regions until a normal failover has moved the primary. */
 export const outageDays: readonly Scenario[] = [
-  day('', 'With the configuration of gdf init, people are asked and approve. The primary moves and comes home.', {
+  day('', 'With the gdf init configuration, an operator approves the failover. The primary moves and fails back.', {
     ...defaults,
     during: approveAfter(6 * second),
     ends: [2, home],
     pages: [...passed.pages, 'an outage begins', 'This outage is caused by game day'],
   }),
-  day('-automatic', 'The test write and a client alarm confirm the outage, and nobody is asked.', {
+  day('-automatic', 'The test write and a client alarm confirm the outage, and approval is not required.', {
     policy: { automation: 'auto' },
     ...passed,
   }),
@@ -116,7 +117,7 @@ export const outageDays: readonly Scenario[] = [
     during: approveAfter(150 * second),
     ...passed,
   }),
-  day('-declined', 'People decline: nothing is promoted, and writes go on.', {
+  day('-declined', 'An operator declines: nothing is promoted, and writes resume.', {
     during: async (stage) => {
       await untilPaused(stage);
       const gdf = openGdf(stage);
@@ -141,7 +142,7 @@ export const outageDays: readonly Scenario[] = [
     ends: unmoved,
     pages: ['Someone set the automation switch to off.'],
   }),
-  day('-answered-after-the-limit', 'The approval comes when writes flow again: it holds.', {
+  day('-answered-after-the-limit', 'The approval arrives after writes have resumed: the run is held.', {
     during: async (stage, { arn }) => {
       await untilEnded(stage, arn);
       await stage.people.approve(away, 'bob');
@@ -180,7 +181,7 @@ export const outageDays: readonly Scenario[] = [
       ...passed,
     },
   ),
-  day('-unrenewed', 'The pause of the primary cannot be renewed while people are asked: their approval holds.', {
+  day('-unrenewed', 'The primary pause cannot be renewed during the approval request: the approved run is held.', {
     during: async (stage, { arn }) => {
       await untilAsked(stage);
       const site = { service: 'lambda', region: home, function: 'HoldOutage' } as const;
@@ -195,7 +196,7 @@ export const outageDays: readonly Scenario[] = [
   }),
   day(
     '-stopped-while-asking',
-    'Somebody stops the game day: writes go on within the lease. A redrive pauses nothing.',
+    'Someone stops the game day: writes resume within the lease. A redrive does not pause anything.',
     {
       during: async (stage, { arn }) => {
         await untilAsked(stage);
@@ -212,15 +213,19 @@ export const outageDays: readonly Scenario[] = [
       pages: ['game-days-aborted', 'DataStillArriving'],
     },
   ),
-  day('-stopped-after-the-call', 'Somebody stops it in the promotion: writes are lost, and the alarm warns of that.', {
-    during: async (stage, { arn, since }) => {
-      await approveAfter(0)(stage);
-      await untilCalled(stage, since);
-      await stage.people.stop(arn);
+  day(
+    '-stopped-after-the-call',
+    'Someone stops the game day during the promotion: writes are lost, and the alarm warns about it.',
+    {
+      during: async (stage, { arn, since }) => {
+        await approveAfter(0)(stage);
+        await untilCalled(stage, since);
+        await stage.people.stop(arn);
+      },
+      ends: [1, away],
+      pages: ['If the game day included an outage, writes may be lost'],
     },
-    ends: [1, away],
-    pages: ['If the game day included an outage, writes may be lost'],
-  }),
+  ),
   day('-blind-at-the-limit', 'Nothing says whether the last approval led to a call: the primary stays paused.', {
     during: async (stage) => {
       await untilLimit(stage, -4 * second);
@@ -273,7 +278,7 @@ export const outageDays: readonly Scenario[] = [
   }),
   day(
     '-primary-node-replaced-after-the-call',
-    'That happens in the promotion: writes may be lost, and nothing moves home.',
+    'The paused node is replaced during the promotion: writes may be lost, and there is no failback.',
     {
       arrange: ({ elasticache }) => Object.assign(elasticache.behaviour, { healthChecks: 'write' }),
       during: approveAfter(0),
@@ -293,7 +298,7 @@ export const outageDays: readonly Scenario[] = [
     ends: [1, away],
     pages: ['the outage may be real. The game day will not fail back', 'Any later outage is real'],
   }),
-  day('-promoted-in-the-console', 'Somebody promotes the secondary: it takes writes, and nothing moves home.', {
+  day('-promoted-in-the-console', 'Someone promotes the secondary: it accepts writes, and there is no failback.', {
     during: async (stage) => {
       await untilAsked(stage);
       await stage.people.promote(away);
@@ -302,7 +307,7 @@ export const outageDays: readonly Scenario[] = [
     ends: [0, away],
     pages: ['but not by any known run'],
   }),
-  day('-promotion-refused', 'ElastiCache refuses the promotion: writes go on at home.', {
+  day('-promotion-refused', 'ElastiCache rejects the promotion: writes resume in the home Region.', {
     arrange: ({ withdraw }) =>
       withdraw({ region: away, function: 'PromoteRegion' }, (each) => /FailoverGlobal/.test(JSON.stringify(each))),
     during: approveAfter(0),
@@ -316,7 +321,7 @@ export const outageDays: readonly Scenario[] = [
     ends: unmoved,
     pages: ['could not be simulated', 'the secondary could not be paused'],
   }),
-  day('-beside-another-version', 'Home does not say which version it runs: the game day does not begin.', {
+  day('-beside-another-version', 'The home Region does not report its version: the game day does not begin.', {
     arrange: ({ withdraw }) =>
       withdraw({ region: away, function: 'OpenGameDay' }, (each) => /NudgeHere/.test(JSON.stringify(each))),
     ends: unmoved,

@@ -32,7 +32,7 @@ export const parameters: readonly Scenario[] = [
   },
   {
     name: 'parameter-overwritten-with-an-older-epoch',
-    about: 'After a failover somebody writes the old record into both Regions: the new one is published again.',
+    about: 'After a failover someone writes the old record into both Regions: the new one is published again.',
     play: async (stage) => {
       const before = JSON.stringify(stage.see.published(stage.primary));
       losePrimary(stage);
@@ -49,7 +49,7 @@ export const parameters: readonly Scenario[] = [
   {
     name: 'parameter-deleted-in-a-loss',
     about:
-      'The parameter of the secondary is deleted when the primary Region is lost: its own reach cannot be judged without it, and the failover ends well or people are paged.',
+      "The secondary Region's parameter is deleted when the primary Region goes down: the secondary cannot check the primary without it, so the failover either succeeds or is paged.",
     play: async (stage) => {
       await stage.people.putParameter(stage.preferred, endpoint, undefined);
       losePrimary(stage);
@@ -59,7 +59,7 @@ export const parameters: readonly Scenario[] = [
   {
     name: 'parameter-forged-to-a-foreign-host',
     about:
-      'Somebody writes a record with a higher epoch and a foreign host into the secondary Region: no Region copies it, the primary publishes itself above it, and people are paged.',
+      'Someone writes a record with a higher epoch and a foreign host in the secondary Region: no Region copies it, the primary republishes itself with a higher epoch, and a page is sent.',
     play: async (stage) => {
       const record = stage.see.published(stage.preferred);
       const forged = { ...record, primary: foreign, epoch: { counter: 40, region: stage.primary } };
@@ -79,7 +79,8 @@ export const parameters: readonly Scenario[] = [
 export const plainParameters: readonly Scenario[] = [
   {
     name: 'plain-parameters-in-a-loss',
-    about: 'The primary Region is lost: the plain parameters follow the record, here and, once it is back, there.',
+    about:
+      'The primary Region goes down: the plain parameters are updated in the new primary Region, and in the old one once it recovers.',
     shape: 'plain',
     play: loseAndBeReplaced,
     expect: { promotions: 1, primary: 'us-west-2', movedWithin: 10 * minute },
@@ -87,7 +88,7 @@ export const plainParameters: readonly Scenario[] = [
   {
     name: 'plain-parameters-refused-after-the-record',
     about:
-      'The record of the secondary is written, and nothing after it for six minutes: people are paged, and Reconcile writes the rest then.',
+      "The secondary Region's record is written, but later writes fail for six minutes: a page is sent, and Reconcile then writes the rest.",
     shape: 'plain',
     play: async (stage) => {
       const isWritten = ({ kind, name, region }: Entry) =>
@@ -110,7 +111,7 @@ export const plainParameters: readonly Scenario[] = [
   {
     name: 'plain-parameters-changed-by-somebody',
     about:
-      'Somebody overwrites a plain parameter in one Region and deletes one in the other: both are written again, and people are paged.',
+      'Someone overwrites a plain parameter in one Region and deletes one in the other: both are written again, and a page is sent.',
     shape: 'plain',
     play: async (stage) => {
       const { people, primary, preferred } = stage;

@@ -37,7 +37,8 @@ export const partitionsOfThree: readonly Scenario[] = ['ring', 'islands'].map((n
 /** The seed chooses the partition and how long it lasts. */
 export const partition: Scenario = {
   name: 'partition',
-  about: 'The network breaks in some shape for some minutes while every Region lives: all agree afterwards.',
+  about:
+    'A random network partition lasts a few minutes while every Region is healthy: all Regions converge afterwards.',
   play: async (stage) => {
     const shape = shapes[Math.floor(stage.random() * shapes.length)];
     if (!shape) return;

@@ -19,7 +19,7 @@ const withdraw = (stage: Stage, name: string, sid: string): (() => void) =>
 /** A function loses a permission without which nothing can be promoted. */
 const indispensable = (name: string, sid: string, page: string): Scenario => ({
   name: `${kebab(name)}-without-${kebab(sid)}`,
-  about: `${name} loses the permission ${sid} for eight minutes of a loss: nothing is promoted meanwhile, people are paged, and the secondary is promoted afterwards.`,
+  about: `${name} lacks the ${sid} permission for eight minutes of an outage: a page is sent, and the secondary is promoted only afterwards.`,
   play: async (stage) => {
     const giveBack = withdraw(stage, name, sid);
     await stage.advance(minute);
@@ -41,7 +41,7 @@ export const permissions: readonly Scenario[] = [
   {
     name: 'promotion-denied-is-promoted-by-hand',
     about:
-      'IAM denies the promotion in a loss, and the policy allows a separation: nobody is asked to separate, and the page says to promote by hand.',
+      'IAM denies the promotion during an outage, and the policy allows separation: a separation is not proposed, and the page advises promoting manually.',
     policy: { separation: 'approve' },
     play: async (stage) => {
       withdraw(stage, 'PromoteRegion', 'PromoteThisRegion');
@@ -57,7 +57,7 @@ export const permissions: readonly Scenario[] = [
   {
     name: 'update-dns-without-change-record',
     about:
-      'UpdateDns may not change the record in a loss: the secondary is promoted and published, and people are paged.',
+      'UpdateDns is not allowed to change the DNS record during an outage: the secondary is promoted and published, and a page is sent.',
     play: async (stage) => {
       withdraw(stage, 'UpdateDns', 'ChangeRecordsInZone0');
       stage.network.route53('up');
@@ -68,7 +68,7 @@ export const permissions: readonly Scenario[] = [
   {
     name: 'publish-parameters-without-publish-endpoint',
     about:
-      'PublishParameters and Reconcile may not write the parameter for eight minutes of a loss: the secondary is promoted, people are paged, and it is published once they may.',
+      'PublishParameters and Reconcile are not allowed to write the parameter for eight minutes of an outage: the secondary is promoted, a page is sent, and it is published once they have permission.',
     play: async (stage) => {
       const giveBack = ['PublishParameters', 'Reconcile'].map((name) =>
         stage.withdraw({ region: standby, function: name }, ({ actions }) =>
@@ -85,7 +85,7 @@ export const permissions: readonly Scenario[] = [
   {
     name: 'ask-for-help-without-page-people',
     about:
-      'The promotion is denied, and AskForHelp may not page: an alarm on failed runs pages people, and nothing is promoted.',
+      'The promotion is denied, and AskForHelp is not allowed to page: the alarm for failed runs pages instead, and nothing is promoted.',
     play: async (stage) => {
       withdraw(stage, 'PromoteRegion', 'PromoteThisRegion');
       withdraw(stage, 'AskForHelp', 'PagePeople');
@@ -96,7 +96,8 @@ export const permissions: readonly Scenario[] = [
   },
   {
     name: 'reconcile-without-its-journal',
-    about: 'Reconcile may not use its journal, and all is well: it fails in every pass, and an alarm pages people.',
+    about:
+      'Reconcile is denied access to its journal while everything is healthy: every pass fails, and an alarm pages.',
     play: async (stage) => {
       stage.withdraw({ region: standby, function: 'Reconcile' }, ({ actions }) =>
         actions.patterns.some((action) => action.startsWith('dynamodb:')),

@@ -4,7 +4,7 @@ import { losePrimary, minute, second, untilPaged, untilPublished, untilPublished
 const standby = 'us-west-2';
 const promoted = { promotions: 1, primary: standby };
 
-/** Waits until a message of the queue has started a check in the secondary. */
+/** Waits until a queue message has started a check in the secondary Region. */
 const untilDelivered = ({ until, see, now }: Stage): Promise<void> => {
   const from = now();
   return until('the queue starts a check', () => (see.probe(standby)?.queueDueAt ?? 0) > from, { within: 5 * minute });
@@ -16,12 +16,12 @@ const withQueue = (scenario: Omit<Scenario, 'profile'>): Scenario => ({
   profile: 'fast',
 });
 
-/** The queue that times the checks of `fast` misbehaves. */
+/** Faults in the queue that schedules the checks of the `fast` profile. */
 export const queue: readonly Scenario[] = [
   withQueue({
     name: 'repeats-and-is-late',
     about:
-      'Three in ten messages arrive twice, and all up to 5 s late: they start the checks all the same, and a lost primary is replaced.',
+      'Three in ten messages arrive twice, and all arrive up to 5 s late: they still start the checks, and a failed primary is replaced.',
     play: async (stage) => {
       Object.assign(stage.functions.queue, { duplicate: 0.3, lateMs: 5 * second });
       await stage.advance(2 * minute);
@@ -34,7 +34,7 @@ export const queue: readonly Scenario[] = [
   withQueue({
     name: 'dead-in-a-loss',
     about:
-      'The queue of the secondary has been dead for four minutes when the primary Region is lost: Probe checks by itself, and the secondary is promoted without a question.',
+      "The secondary Region's queue has been down for four minutes when the primary Region fails: Probe runs its checks without the queue, and the secondary is promoted without approval.",
     play: async (stage) => {
       stage.functions.queue.stalled.add(standby);
       await stage.advance(4 * minute);
@@ -46,7 +46,7 @@ export const queue: readonly Scenario[] = [
   withQueue({
     name: 'dies-just-before-a-loss',
     about:
-      'The queue of the secondary dies within the two minutes before the primary Region is lost: people may be asked about the unknown loss, and the secondary is promoted.',
+      "The secondary Region's queue fails in the two minutes before the primary Region does: the unknown loss may require approval, and the secondary is promoted.",
     play: async (stage) => {
       stage.functions.queue.stalled.add(standby);
       await stage.advance(stage.random() * 2 * minute);
@@ -57,7 +57,7 @@ export const queue: readonly Scenario[] = [
   }),
   withQueue({
     name: 'comes-back-with-a-backlog',
-    about: 'The queue is dead for three minutes, and then delivers all that it has: the late messages start no check.',
+    about: 'The queue is down for three minutes and then delivers its backlog: the late messages do not start checks.',
     play: async (stage) => {
       stage.functions.queue.stalled.add(standby);
       await stage.advance(3 * minute);
@@ -74,12 +74,12 @@ export const queue: readonly Scenario[] = [
   withQueue({
     name: 'denied',
     about:
-      'Probe may not send to its queue: it checks by itself, people are paged about the obstacle and about no outage, and the queue starts checks again once it may send.',
+      'Probe is not allowed to send to its queue: it runs its checks without the queue, the problem is paged but not as an outage, and the queue starts checks again once the permission is restored.',
     pace: { writeEveryMs: minute, lookEveryMs: minute },
     play: async (stage) => {
       const giveBack = stage.withdraw({ region: standby, function: 'Probe' }, ({ sid }) => sid === 'QueueChecks');
       await stage.advance(8 * minute);
-      // The hourly check of readiness is made at once in a journal that knows of none.
+      // The hourly readiness check runs immediately if the journal has no record of one.
       stage.journals.forget(standby, 'reconcile');
       await untilPaged(stage, 'QueueSilent', 15 * minute);
       giveBack();

@@ -3,8 +3,8 @@ import type { Entry } from '../../sandbox/history.ts';
 import type { Stage } from '../stage/stage.ts';
 
 /**
- * Calls a second, for the whole account. The first rows are AWS's default quotas. AWS publishes none for ElastiCache, so
- * those are assumed.
+ * Calls per second for the whole account. The first rows are the default AWS quotas. AWS does not publish any for
+ * ElastiCache, so those values are assumed.
  */
 const quotas: readonly (readonly [site: CallSite, perSecond: number])[] = [
   [{ service: 'ssm', operation: 'GetParameters' }, 40],

@@ -7,18 +7,18 @@ const calm = {
   expect: { promotions: 0, primary: 'us-east-1' },
 } as const;
 
-/** Waits for the end of the problem, and throws unless it had one page before. */
+/** Waits until the problem is resolved, and throws unless it was paged exactly once before. */
 const untilOver = async (stage: Stage, problem: string): Promise<void> => {
   await untilPaged(stage, `${problem} resolved`, 20 * minute);
   const { length } = stage.see.pages().filter(({ detail }) => String(detail?.subject).endsWith(problem));
   if (length !== 1) throw new Error(`${problem} was paged ${length} times`);
 };
 
-/** Clients are served, and the next failover would go wrong. */
+/** Clients can write, but the next failover would fail. */
 export const readiness: readonly Scenario[] = [
   {
     name: 'replication-falls-behind',
-    about: 'Replication falls five minutes behind, and never stops. That is paged once, and so is its end.',
+    about: 'Replication lags by five minutes but never stops. The lag and its resolution are each paged once.',
     ...calm,
     shape: 'default',
     play: async (stage) => {
@@ -34,7 +34,7 @@ export const readiness: readonly Scenario[] = [
   },
   {
     name: 'reconcile-stops-everywhere',
-    about: 'The schedule of Reconcile is turned off in both Regions. Each pages that, and later its end.',
+    about: "Reconcile's schedule is disabled in both Regions. Each Region pages the problem and later its resolution.",
     ...calm,
     play: async (stage) => {
       const { functions, regions } = stage;

@@ -2,15 +2,16 @@ import type { Scenario, Stage } from '../stage/stage.ts';
 import { afterStep, losePrimary, minute, staysFor, untilPublished } from './moves.ts';
 
 const foreign = 'cache.example.org';
-/** Whether the DNS record names the host that this Region publishes. */
+/** Whether the DNS record points to the host that this Region publishes. */
 const recordLeadsTo = (stage: Stage, region: string): boolean =>
   stage.see.record() === stage.see.published(region)?.primary;
 
-/** DNS records that people change, and outages of Route 53's control plane. */
+/** DNS records that operators change, and outages of Route 53's control plane. */
 export const records: readonly Scenario[] = [
   {
     name: 'record-edited-by-a-human',
-    about: 'Somebody changes the record to a host that is no member: it is left alone, and people are paged.',
+    about:
+      'Someone points the DNS record to a host that is not a member: the record is left unchanged, and a page is sent.',
     play: async (stage) => {
       await stage.people.editRecord(foreign);
       await staysFor(stage, 6 * minute);
@@ -21,7 +22,7 @@ export const records: readonly Scenario[] = [
   {
     name: 'record-edited-by-a-human-meanwhile',
     about:
-      'Somebody changes the record between promotion and publication: the parameter is published, the record is left alone, and people are paged.',
+      'Someone changes the record between promotion and publication: the parameter is published, the record is left alone, and a page is sent.',
     play: async (stage) => {
       stage.network.route53('up');
       afterStep(stage, { step: 'PromoteRegion' }, () => stage.people.editRecord(foreign));
@@ -34,7 +35,7 @@ export const records: readonly Scenario[] = [
   },
   {
     name: 'record-led-to-the-other-member-by-a-human',
-    about: 'Somebody changes the record to the secondary, which was never published: Reconcile leads it back.',
+    about: 'Someone points the DNS record to the secondary, which was never published: Reconcile points it back.',
     play: async (stage) => {
       await stage.people.editRecord('sessions-usw2.sbx001.ng.0001.usw2.cache.amazonaws.com');
       await stage.until('the record is back', () => recordLeadsTo(stage, stage.primary), { within: 3 * minute });
@@ -43,7 +44,7 @@ export const records: readonly Scenario[] = [
   },
   {
     name: 'record-deleted-by-a-human',
-    about: 'Somebody deletes the record: Reconcile creates it again.',
+    about: 'Someone deletes the record: Reconcile creates it again.',
     play: async (stage) => {
       await stage.people.deleteRecord();
       await stage.until('the record is back', () => recordLeadsTo(stage, stage.primary), { within: 10 * minute });
@@ -52,7 +53,7 @@ export const records: readonly Scenario[] = [
   },
   {
     name: 'epoch-record-deleted-by-a-human',
-    about: 'Somebody deletes the epoch beside the record: Reconcile creates it again.',
+    about: 'Someone deletes the epoch record next to the DNS record: Reconcile recreates it.',
     play: async (stage) => {
       await stage.people.deleteEpochRecord();
       await staysFor(stage, 6 * minute);
@@ -73,7 +74,7 @@ export const records: readonly Scenario[] = [
   {
     name: 'route53-down-after-a-loss',
     about:
-      "Route 53's control plane stays down when the Region is back: people are paged, and the record follows later.",
+      'The Route 53 control plane stays down after the Region recovers: a page is sent, and the DNS record is updated later.',
     play: async (stage) => {
       stage.network.route53('down');
       losePrimary(stage);

@@ -13,7 +13,7 @@ import {
   untilSettled,
 } from './moves.ts';
 
-/** The link is cut, and people approve the failover. The old primary goes on taking writes. */
+/** An operator approves a failover during a network partition. The old primary keeps accepting writes. */
 const failOverInACut = async (stage: Stage): Promise<void> => {
   stage.network.cut(stage.primary, stage.preferred);
   await untilAsked(stage);
@@ -21,7 +21,7 @@ const failOverInACut = async (stage: Stage): Promise<void> => {
   await untilPublished(stage);
 };
 
-/** Waits until the old primary's key names the successor, while that cache still takes writes. */
+/** Waits until the old primary's key points to the successor while that cache still accepts writes. */
 const untilFenced = async (stage: Stage, within = 70 * second): Promise<void> => {
   await untilKey(stage, { value: epochIn(stage, stage.preferred), within });
   if (!stage.see.takesWrites(stage.primary)) throw new Error('the key came by replication');
@@ -30,11 +30,11 @@ const untilFenced = async (stage: Stage, within = 70 * second): Promise<void> =>
 const untilInDns = ({ until, see, preferred }: Stage): Promise<void> =>
   until('the record has followed', () => see.record() === see.host(preferred), { within: 5 * minute });
 
-/** A primary goes on taking writes after another Region has taken over. */
+/** A primary keeps accepting writes after another Region has taken over. */
 export const replacedPrimaries: readonly Scenario[] = [
   {
     name: 'replaced-primary-overrules-a-false-epoch',
-    about: 'The key names the old primary under an epoch ahead of the clock. That Region still stops its clients.',
+    about: 'The key points to the old primary with an epoch ahead of the clock. That Region still stops its clients.',
     shape: 'default',
     play: async (stage) => {
       stage.caches.overwriteKey(stage.primary, '4000000000 us-east-1');
@@ -49,7 +49,7 @@ export const replacedPrimaries: readonly Scenario[] = [
   {
     name: 'replaced-primary-reads-its-successor-in-dns',
     about:
-      'Behind a cut link, the old primary writes its successor into its own key, and again after a flush. Its one page says so.',
+      'During a network partition, the old primary writes its successor to its own key, and does so again after a flush. It reports this in a single page.',
     shape: 'default',
     play: async (stage) => {
       const { primary, preferred, network, see } = stage;
@@ -76,7 +76,7 @@ export const replacedPrimaries: readonly Scenario[] = [
   ...[false, true].map(
     (isApiDown): Scenario => ({
       name: `replaced-primary-returns${isApiDown ? '-without-its-api' : ''}`,
-      about: `The old primary returns${isApiDown ? " before ElastiCache's API" : ''}, and is demoted late: its key names the successor before that.`,
+      about: `The old primary recovers${isApiDown ? " before ElastiCache's API" : ''} and is demoted late: its key points to the successor before the demotion.`,
       play: async (stage) => {
         await loseAndBeReplaced(stage);
         stage.elasticache.delays.resync = 3 * minute;
@@ -90,7 +90,7 @@ export const replacedPrimaries: readonly Scenario[] = [
   {
     name: 'replaced-primary-is-kept-after-all',
     about:
-      'ElastiCache takes the promotion back after the old primary has named its successor: the key leads back by itself.',
+      'ElastiCache reverts the promotion after the old primary has written its successor to the key: the key is pointed back automatically.',
     shape: 'default',
     play: async (stage) => {
       const { primary, see } = stage;
@@ -109,7 +109,7 @@ export const replacedPrimaries: readonly Scenario[] = [
   {
     name: 'replaced-primary-knows-nothing',
     about:
-      'Neither DNS nor the link has the news: gdf refuses to publish the old primary, a run from the console stays below the successor, and an acknowledgement only pages.',
+      'The old primary cannot detect the failover through DNS or the network: gdf will not publish it, a run from the console gets a lower epoch than the successor, and an acknowledgement only causes a page.',
     shape: 'default',
     play: async (stage) => {
       const { primary } = stage;
@@ -131,7 +131,7 @@ export const replacedPrimaries: readonly Scenario[] = [
   {
     name: 'edited-parameter-does-not-fence',
     about:
-      "While the standby is dark, somebody points the primary's parameter to it, also as separated: the key stays.",
+      "While the standby is unreachable, someone points the primary Region's parameter to it, also marking it as separated: the key is unchanged.",
     play: async (stage) => {
       const { primary, preferred: region, see } = stage;
       const original = see.published(primary);
@@ -156,7 +156,7 @@ export const replacedPrimaries: readonly Scenario[] = [
   {
     name: 'paused-region-is-promoted-back-in-the-console',
     about:
-      'A paused Region has never copied its successor, which is then lost: once promoted and resumed, it outranks that epoch.',
+      "A paused Region never copied its successor, which then goes down: once promoted and resumed, it outranks the successor's epoch.",
     play: async (stage) => {
       const { primary, preferred, people, see } = stage;
       stage.network.route53('down');

@@ -5,7 +5,7 @@ import { losePrimary, minute, untilAsked } from './moves.ts';
 export const reportOfAnUnansweredRequest: Scenario = {
   name: 'report-of-an-unanswered-request',
   about:
-    'Somebody fails over to a Region that did not ask. The report has the request, open or expired, and knows of DNS.',
+    'Someone fails over to a Region that did not request approval. The report includes the request, whether open or expired, and the DNS state.',
   shape: 'three',
   policy: { automation: 'approve', approval: 240 },
   play: async (stage) => {

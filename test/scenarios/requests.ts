@@ -1,12 +1,12 @@
 import type { Scenario } from '../stage/stage.ts';
 import { losePrimary, minute, staysFor, untilPublished } from './moves.ts';
 
-/** Runs that people start. */
+/** Runs that operators start. */
 export const requests: readonly Scenario[] = [
   {
     name: 'dry-run-during-an-outage',
     about:
-      'A person starts a dry run the automation switch in calm, and another one while the primary Region is lost and is at `observe`: nothing is changed.',
+      'An operator starts one dry run while everything is healthy, and another while the primary Region is down and the automation switch is set to `observe`: nothing changes.',
     play: async (stage) => {
       await stage.people.start(stage.preferred, { mode: 'dry-run' });
       await stage.advance(minute);
@@ -20,7 +20,7 @@ export const requests: readonly Scenario[] = [
   },
   {
     name: 'dry-run-beside-a-real-run',
-    about: 'A person starts a dry run while the automatic run is at work: the secondary is promoted all the same.',
+    about: 'An operator starts a dry run while the automatic run is in progress: the secondary is still promoted.',
     play: async (stage) => {
       losePrimary(stage);
       await stage.until('a run is under way', () => stage.see.incident(stage.preferred).claim !== undefined, {
@@ -34,7 +34,7 @@ export const requests: readonly Scenario[] = [
   {
     name: 'started-by-hand-in-calm',
     about:
-      'A person starts a run for a healthy datastore and overrides nothing: it holds, and the page has the JSON that would override it.',
+      'An operator starts a run without overrides for a healthy datastore: it is held, and the page includes the override JSON.',
     play: async (stage) => {
       await stage.people.start(stage.preferred, { requestedBy: 'ann' });
       await staysFor(stage, 5 * minute);
@@ -43,7 +43,7 @@ export const requests: readonly Scenario[] = [
   },
   {
     name: 'started-by-hand-in-the-primary',
-    about: 'A person starts a run in the primary Region: nothing is promoted, and the primary is published again.',
+    about: 'An operator starts a run in the primary Region: nothing is promoted, and the primary is published again.',
     play: async (stage) => {
       await stage.people.start(stage.primary, { requestedBy: 'ann' });
       await staysFor(stage, 5 * minute);
@@ -53,7 +53,7 @@ export const requests: readonly Scenario[] = [
   {
     name: 'started-by-hand-in-a-loss',
     about:
-      'The switch is off, the primary Region is lost, and a person starts a run: the secondary is promoted and published.',
+      'The automation switch is off, the primary Region is lost, and an operator starts a run: the secondary is promoted and published.',
     play: async (stage) => {
       await stage.people.turnSwitch(stage.preferred, 'off');
       losePrimary(stage);
@@ -65,7 +65,7 @@ export const requests: readonly Scenario[] = [
   },
   {
     name: 'two-people-start-at-once-in-one-region',
-    about: 'Two people start a run in the same second of a loss: promoted once.',
+    about: 'Two operators start a run in the same second of an outage: there is one promotion.',
     play: async (stage) => {
       losePrimary(stage);
       await stage.advance(minute / 2);
@@ -78,7 +78,7 @@ export const requests: readonly Scenario[] = [
   },
   {
     name: 'started-with-another-primary-expected',
-    about: 'A person starts a run that expects another primary: it holds.',
+    about: 'An operator starts a run that expects a different primary: it is held.',
     play: async (stage) => {
       losePrimary(stage);
       await stage.people.turnSwitch(stage.preferred, 'observe');
@@ -91,7 +91,7 @@ export const requests: readonly Scenario[] = [
   {
     name: 'started-with-mistakes',
     about:
-      'People mistype the datastore, send a field that does not exist, and override guards without a name: each run fails in its first state, and changes nothing.',
+      'Operators mistype the datastore, send a field that does not exist, and override guards without a name: each run fails in its first state, and changes nothing.',
     play: async (stage) => {
       const override = ['DataStillArriving', 'TooFewConfirmations', 'NotPersistent'];
       const inputs = [{ datastore: 'sesions' }, { force: true }, { override }];

@@ -5,7 +5,7 @@ import { oneOf } from '../simulation/dice.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { attempt, minute, second } from './moves.ts';
 
-/** None of these changes a host. Each has the traces of a change, or makes `Restart` forget or repeat something. */
+/** None of these changes a host. Each either resembles a change or makes `Restart` forget or repeat something. */
 const decoys: readonly ((stage: Stage, region: string) => unknown)[] = [
   ({ people, datastore }, region) =>
     people.putParameter(region, names.plainParameter(datastore, 'primary'), 'cache.example.org'),
@@ -29,7 +29,10 @@ const troubleRestart = ({ faults, random }: Stage): void => {
   }
 };
 
-/** Promotions take seconds here. So the next waits until the last is published, or it could end within that publication. */
+/**
+ * Promotions take only seconds here, so each waits until the previous one is published. Otherwise, it could finish
+ * during that publication.
+ */
 const move = async ({ advance, people, random, regions, see, until }: Stage, times: number): Promise<void> => {
   for (let left = times; left > 0; left--) {
     await advance(random() * minute);
@@ -40,7 +43,7 @@ const move = async ({ advance, people, random, regions, see, until }: Stage, tim
   }
 };
 
-/** People repair a stuck service, after a pass of `Restart` has had its chance to force another deployment. */
+/** Operators repair a stuck service, after a pass of `Restart` has had its chance to force another deployment. */
 const answerPages = ({ history, ecs, after }: Stage): void =>
   void history.follow(({ kind, region = '', detail }) => {
     if (kind !== 'page' || !/^DIFFERENCE.*RestartStuck/.test(String(detail?.subject))) return;
@@ -50,11 +53,11 @@ const answerPages = ({ history, ecs, after }: Stage): void =>
     });
   });
 
-/** Short, because docs/measurements.md plays it a thousand times. N32 and L11 judge it. */
+/** Kept short, because docs/measurements.md runs it a thousand times. N32 and L11 check it. */
 export const restartUnderFaults: Scenario = {
   name: 'restart-under-faults',
   about:
-    'The primary moves up to twice while the calls of Restart fail, rollouts roll back, and people edit parameters: no service is restarted without a change of host.',
+    'The primary moves up to twice while the calls of Restart fail, rollouts roll back, and operators edit parameters: no service is restarted without a change of host.',
   profile: 'economy',
   ecsServices: true,
   pace: { writeEveryMs: 30 * second, lookEveryMs: minute },

@@ -5,7 +5,7 @@ import type { Site } from '../stage/clusters.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { losePrimary, minute, second, untilPaged, untilPublished, untilSettled } from './moves.ts';
 
-/** N32 and L11 judge every run. These scenarios add the exact number of restarts, and what people are told. */
+/** N32 and L11 check every run. These scenarios also check the exact number of restarts and the pages. */
 
 const follow = 'ECS services have the new endpoint';
 
@@ -15,7 +15,10 @@ const expectRestarts = ({ ecs, regions }: Stage, ...expected: readonly number[])
   if (String(counts) !== String(expected)) throw new Error(`the Regions made ${counts} restarts, not ${expected}`);
 };
 
-/** Waits for the next page that a Region's service follows, and throws unless all its tasks have the host of `at`. */
+/**
+ * Waits for the next page that reports a Region's service as updated, and throws unless all its tasks have the host of
+ * `at`.
+ */
 const untilFollowing = async (stage: Stage, region: string, at: Site = stage.preferred): Promise<void> => {
   const told = () => stage.see.pages(region).filter(({ detail }) => String(detail?.subject).includes(follow)).length;
   const before = told();
@@ -48,7 +51,7 @@ const moves: readonly Scenario[] = [
   {
     name: 'restart-after-a-failover-and-a-failback',
     about:
-      'A Region is lost with its tasks, and returns: new tasks there get its stale parameter. Each service is restarted once for the failover, and once for the failback.',
+      'A Region goes down with its tasks and recovers, and its new tasks get the stale parameter. Each service is restarted once for the failover and once for the failback.',
     play: async (stage) => {
       const { ecs, primary, preferred } = stage;
       losePrimary(stage);
@@ -83,7 +86,7 @@ const moves: readonly Scenario[] = [
   {
     name: 'restart-for-several-datastores',
     about:
-      'Two of the three datastores of a service move together: one restart serves both. The third moves later, and restarts the service again.',
+      "Two of a service's three datastores move together: one restart covers both. The third moves later and causes another restart.",
     shape: 'several',
     play: async (stage) => {
       const { primary, preferred } = stage;
@@ -97,7 +100,8 @@ const moves: readonly Scenario[] = [
   },
   {
     name: 'restart-in-a-paused-region',
-    about: 'A paused Region does not copy the new host, so its service stays. Once it is resumed, the service follows.',
+    about:
+      'A paused Region does not copy the new host, so its service is not restarted. Once the Region is resumed, the service picks up the new endpoint.',
     play: async (stage) => {
       await stage.people.turnSwitch(stage.primary, 'off');
       await switchOver(stage);
@@ -111,7 +115,7 @@ const moves: readonly Scenario[] = [
   {
     name: 'restart-never-without-a-change',
     about:
-      'Parameters are written again, edited and deleted, the primary gets a new epoch, and the note of the restarts is lost: nothing is restarted.',
+      'Parameters are rewritten, edited and deleted, the primary gets a new epoch, and the restart record is lost: nothing is restarted.',
     play: async (stage) => {
       const { people, primary, preferred, see, datastore } = stage;
       const plain = names.plainParameter(datastore, 'primary');
@@ -133,7 +137,9 @@ const moves: readonly Scenario[] = [
   },
 ];
 
-/** What keeps the service of the new primary's Region from following, and the reason that its page gives. */
+/**
+ * Faults that keep the new primary Region's service from picking up the endpoint, and the reason that its page gives.
+ */
 const obstacles: Readonly<Record<string, readonly [Partial<ServiceSettings>, reason: string]>> = {
   'rolled-back': [{ runTask: failingTask }, 'RolledBack'],
   'with-failing-tasks': [{ runTask: failingTask, deploymentConfiguration: {} }, 'TasksFail'],
@@ -144,7 +150,7 @@ const obstacles: Readonly<Record<string, readonly [Partial<ServiceSettings>, rea
 const stuck = Object.entries(obstacles).map(
   ([name, [settings, reason]]): Scenario => ({
     name: `restart-${name}`,
-    about: `A restart ends as ${reason}: people are paged, and no second deployment is forced. They repair the service, and it follows.`,
+    about: `A restart ends as ${reason}: a page is sent, and a second deployment is not forced. An operator repairs the service, and it picks up the new endpoint.`,
     play: async (stage) => {
       const { ecs, preferred } = stage;
       const isRefused = reason === 'NotCalled';
@@ -162,7 +168,7 @@ const stuck = Object.entries(obstacles).map(
   }),
 );
 
-/** The trouble begins before a switchover. The service of the new primary's Region is restarted exactly once. */
+/** The fault begins before a switchover. The new primary Region's service is restarted exactly once. */
 const despite = (name: string, about: string, trouble: (stage: Stage) => void): Scenario => ({
   name: `restart-${name}`,
   about: `${about}: the service is restarted exactly once.`,

@@ -26,7 +26,7 @@ const run = async (stage: Stage, input?: Input): Promise<RestoreReport> => {
   return closed(stage);
 };
 
-/** Makes ElastiCache quick, and a backup. */
+/** Speeds up ElastiCache and creates a backup. */
 const backUp = async (stage: Stage, { region = home, cache = 'catalog' } = {}): Promise<BackupReport> => {
   const delays = { snapshot: 1000, exportSnapshot: 1000, createCluster: 45_000, deleteCluster: 1000 };
   Object.assign(stage.elasticache.delays, delays);
@@ -46,7 +46,7 @@ const withoutDatastore = (stage: Stage): (() => void) => {
   return () => turn(true);
 };
 
-/** The next turn of `MeasureBackups`, without the wait for it. */
+/** Runs the next `MeasureBackups` pass without waiting for it. */
 const turn = async (stage: Stage): Promise<void> => {
   await stage.functions.invoke(away, 'MeasureBackups', {});
   await stage.advance(2000);
@@ -81,7 +81,7 @@ export const restoreTests: readonly Scenario[] = [
   scenario({
     name: 'restore-test-passes',
     about:
-      'Two people test a restore at once, of a cache with a password and cluster mode: one cluster is made as a real restore would, no endpoint is published, nobody is paged, and the cluster is deleted.',
+      'Two operators concurrently test a restore of a cluster-mode cache with a password: one cluster is created as in a real restore, nothing is published or paged, and the cluster is deleted.',
     shape: 'sharded-backups',
     play: async (stage) => {
       await backUp(stage);
@@ -112,7 +112,7 @@ export const restoreTests: readonly Scenario[] = [
   scenario({
     name: 'restore-test-dies',
     about:
-      'Tests are stopped in each state, and the creation of one fails: no cluster stays, and the failure is paged.',
+      'Tests are stopped in each state, and one fails to create its cluster: no cluster is left behind, and the failure is paged.',
     play: async (stage) => {
       await backUp(stage);
       for (const afterMs of [0, 1500, 10_000, 40_000, 55_000]) {
@@ -133,7 +133,7 @@ export const restoreTests: readonly Scenario[] = [
   scenario({
     name: 'restore-during-a-test',
     about:
-      'The Region of a cache is lost during a test, and its standby has never copied the parameter: the real restore does not wait, and takes the DNS record. The test yields.',
+      "A cache's Region goes down during a test, and its recovery Region has never copied the parameter: the real restore starts immediately and takes over the DNS record. The test yields.",
     play: async (stage) => {
       await backUp(stage);
       stage.elasticache.delays.createCluster = 2 * minute;
@@ -156,7 +156,7 @@ export const restoreTests: readonly Scenario[] = [
   scenario({
     name: 'restore-would-fail',
     about:
-      "A foreign cluster has the test's name, and what a restore needs is gone: the dry run names it, and people are paged in calm times, once. The foreign cluster stays.",
+      "An unrelated cluster has the test's name, and a restore's prerequisites are missing: the dry run lists them, and they are paged once before any outage. The unrelated cluster is kept.",
     play: async (stage) => {
       await backUp(stage);
       const { behaviour } = stage.elasticache;
@@ -181,7 +181,7 @@ export const restoreTests: readonly Scenario[] = [
   scenario({
     name: 'restore-test-lacks-a-permission',
     about:
-      'The role that creates clusters may use only the default parameter groups by name: no dry run sees that, and the test names the permission.',
+      'The role that creates clusters is restricted by name to the default parameter groups: a dry run cannot detect this, but the test reports the missing permission.',
     play: async (stage) => {
       await backUp(stage);
       const named = ['replicationgroup:*', 'cluster:*', 'subnetgroup:*', 'parametergroup:default.*'];
@@ -191,7 +191,7 @@ export const restoreTests: readonly Scenario[] = [
       stage.withdraw(from, ({ sid }) => sid === 'RestoreClusters', { Version: '2012-10-17', Statement });
       deepStrictEqual((await run(stage, { dryRun: true })).obstacles, []);
       match((await run(stage, test)).reason, /elasticache:CreateReplicationGroup on resource: \S+parametergroup:\*/);
-      // A run notes its result just after its event.
+      // A run records its result just after its event.
       await stage.advance(1000);
       match((await run(stage, { dryRun: true })).notes.join(), /RestoreTestFailed/);
     },
@@ -200,7 +200,7 @@ export const restoreTests: readonly Scenario[] = [
   {
     name: 'backups-follow-the-primary',
     about:
-      'The cluster of a datastore is backed up too. After a failover the new primary is backed up, and the old one no longer.',
+      "A datastore's cluster is also backed up. After a failover, the new primary is backed up instead of the old one.",
     shape: 'sharded-backups',
     play: async (stage) => {
       deepStrictEqual((await backUp(stage, { cache: 'archive', region: away })).outcome, 'elsewhere');

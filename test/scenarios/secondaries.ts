@@ -21,7 +21,7 @@ const models: readonly Model[] = [
 
 const blackoutOf = ({ name, does, behaviour }: Model): Scenario => ({
   name: `secondary-${name}`,
-  about: `The secondary ${does}: nobody is paged in calm times, and a lost primary is replaced as usual.`,
+  about: `The secondary ${does}: nothing is paged while everything is healthy, and a failed primary is replaced as usual.`,
   play: async (stage) => {
     Object.assign(stage.caches.behaviour, behaviour);
     const pages = stage.see.pages().length;
@@ -33,7 +33,7 @@ const blackoutOf = ({ name, does, behaviour }: Model): Scenario => ({
   expect: { promotions: 1, primary: 'us-west-2' },
 });
 
-/** From the promotion call on, the functions cannot read the roles for ten minutes. So nothing is published. */
+/** The functions cannot read the roles for ten minutes after the promotion call, so nothing is published. */
 const loseRolesAfterTheCall = async (stage: Stage): Promise<void> => {
   losePrimary(stage);
   await stage.next('the promotion', ({ name }) => name === 'elasticache:promotion-accepted', { within: 15 * minute });
@@ -52,7 +52,7 @@ const loseRolesAfterTheCall = async (stage: Stage): Promise<void> => {
 
 const rolesLostOf = ({ name, does, behaviour }: Model): Scenario => ({
   name: `roles-unreadable-after-the-call${name && `-secondary-${name}`}`,
-  about: `The secondary ${does}, and the roles cannot be read after its promotion: no page takes its own writes for a living primary.`,
+  about: `The secondary ${does}, and the roles cannot be read after its promotion: no page mistakes its own writes for a live primary.`,
   play: async (stage) => {
     Object.assign(stage.caches.behaviour, behaviour);
     await stage.advance(3 * minute);
@@ -67,7 +67,8 @@ export const secondaries: readonly Scenario[] = [
   ...[{ name: '', does: 'is a replica', behaviour: {} }, ...models.slice(0, 1)].map(rolesLostOf),
   {
     name: 'secondary-says-master-in-a-dry-run',
-    about: 'The secondary says `role:master`: a dry run reports that, and still sees that the cache accepts writes.',
+    about:
+      'The secondary reports `role:master`: a dry run points this out, and still detects that the cache accepts writes.',
     play: async (stage) => {
       stage.caches.behaviour.secondarySaysMaster = true;
       await stage.advance(4 * minute);
@@ -79,7 +80,7 @@ export const secondaries: readonly Scenario[] = [
   {
     name: 'secondary-lacks-replicas',
     about:
-      'The caches demand two replicas, and have one in each Region. Dry run says so, and so does a page. After the promotion the page names the parameter, and the Region is published once it is lowered.',
+      'The caches require two replicas but have one in each Region. A dry run and a page both report this. After the promotion, the page identifies the parameter, and the Region is published once it is lowered.',
     pace: { writeEveryMs: minute, lookEveryMs: minute },
     play: async (stage) => {
       const parameters = { 'min-replicas-to-write': '2' };

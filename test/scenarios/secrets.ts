@@ -13,7 +13,7 @@ const secretOf = (password: string): string => JSON.stringify({ username: 'failo
 export const secrets: readonly Scenario[] = [
   {
     name: 'secret-in-a-loss',
-    about: 'The caches ask for a password, and the primary Region is lost: the secondary is promoted and published.',
+    about: 'The caches require a password, and the primary Region goes down: the secondary is promoted and published.',
     shape,
     play: loseAndBeReplaced,
     expect: { promotions: 1, primary: 'us-west-2', movedWithin: 10 * minute },
@@ -21,7 +21,7 @@ export const secrets: readonly Scenario[] = [
   {
     name: 'secret-with-a-forged-parameter',
     about:
-      'Somebody writes a foreign host without TLS into the parameters, also while the APIs of ElastiCache fail: no function sends the password there.',
+      'Someone writes a foreign host without TLS into the parameters, also while the APIs of ElastiCache fail: no function sends the password there.',
     shape,
     play: async (stage) => {
       const record = stage.see.published(stage.primary);
@@ -41,7 +41,7 @@ export const secrets: readonly Scenario[] = [
   {
     name: 'secret-echoed-by-the-cache',
     about:
-      'The cache of the secondary refuses AUTH and quotes the password, in a loss that ends: nothing is promoted, and nobody can read the password.',
+      'During a temporary outage, the secondary cache rejects AUTH and echoes the password: nothing is promoted, and the password is not exposed.',
     shape,
     play: async (stage) => {
       const { preferred, primary, caches } = stage;
@@ -62,7 +62,7 @@ export const secrets: readonly Scenario[] = [
   {
     name: 'secret-changed-in-the-caches-first',
     about:
-      'The caches get a new password minutes before the secrets do: nothing is promoted. Then the primary Region is lost: promoted once.',
+      'The caches get a new password minutes before the secrets do: nothing is promoted. Then the primary Region is lost: there is one promotion.',
     shape,
     play: async (stage) => {
       const { regions, caches, people } = stage;
@@ -77,7 +77,8 @@ export const secrets: readonly Scenario[] = [
   },
   {
     name: 'secret-that-is-no-json',
-    about: 'Somebody stores JSON that was cut off, in a loss that ends: errors do not quote the password in it.',
+    about:
+      'During a temporary outage, someone stores truncated JSON: errors do not quote the password that it contains.',
     shape,
     play: async (stage) => {
       const { preferred, primary, caches, people } = stage;
@@ -94,7 +95,7 @@ export const secrets: readonly Scenario[] = [
   {
     name: 'secret-unreadable-in-a-loss',
     about:
-      'Secrets Manager of the secondary Region fails when the primary is lost: its own cache cannot be read, so nothing is promoted.',
+      'Secrets Manager in the secondary Region fails when the primary goes down: the local cache cannot be read, so nothing is promoted.',
     shape,
     play: async (stage) => {
       const site = { service: 'secretsmanager', callers: 'functions', region: stage.preferred } as const;

@@ -5,7 +5,7 @@ import { losePrimary, minute, staysFor, untilPublished, untilPublishedWithApprov
 
 interface Failing {
   readonly name: string;
-  /** Completes: "<about> while the primary Region is lost: …" */
+  /** The start of the sentence "<about> while the primary Region is lost: …" */
   readonly about: string;
   readonly site: CallSite;
   readonly fault: Fault;
@@ -21,7 +21,7 @@ const dispensable = ({ name, about, site, fault }: Failing): Scenario => ({
   play: async (stage) => {
     stage.faults.add(site, fault);
     losePrimary(stage);
-    // Random faults may hit both checks that limit the possible loss. Then people are asked first.
+    // Random faults may hit both checks that bound the possible loss, in which case approval is requested first.
     await (site.chance === undefined ? untilPublished(stage) : untilPublishedWithApproval(stage));
   },
   expect: { promotions: 1, primary: standby },
@@ -30,7 +30,7 @@ const dispensable = ({ name, about, site, fault }: Failing): Scenario => ({
 /** A service without which no promotion can be decided or made. */
 const indispensable = ({ name, about, site, fault }: Failing, pages: readonly string[] = []): Scenario => ({
   name: `${name}-in-a-loss`,
-  about: `${about} for eight minutes while the primary Region is lost: nothing is promoted meanwhile, and the secondary is afterwards.`,
+  about: `${about} for eight minutes while the primary Region is down: the secondary is promoted only afterwards.`,
   play: async (stage) => {
     const heal = stage.faults.add(site, fault);
     losePrimary(stage);
@@ -57,19 +57,19 @@ export const services: readonly Scenario[] = [
   }),
   dispensable({
     name: 'dynamodb-answers-lost',
-    about: 'One of five answers of DynamoDB of the secondary is lost after its effect',
+    about: 'One in five DynamoDB responses in the secondary Region is lost after the call takes effect',
     site: { ...of('dynamodb'), chance: 0.2 },
     fault: { kind: '500-after' },
   }),
   dispensable({
     name: 'everything-slow',
-    about: 'Every call in the secondary takes half a second longer',
+    about: 'Every call in the secondary Region takes half a second longer',
     site: { region: standby, callers: 'functions' },
     fault: { kind: 'slow', ms: 500 },
   }),
   dispensable({
     name: 'everything-throttled',
-    about: 'Every service of the secondary throttles one call in ten',
+    about: 'Every service in the secondary Region throttles one call in ten',
     site: { region: standby, callers: 'functions', chance: 0.1 },
     fault: { kind: 'throttle' },
   }),
@@ -81,20 +81,20 @@ export const services: readonly Scenario[] = [
   }),
   indispensable({
     name: 'elasticache-down-in-the-heir',
-    about: 'ElastiCache of the secondary fails as well',
+    about: 'ElastiCache in the secondary Region also fails',
     site: of('elasticache'),
     fault: { kind: '500-before' },
   }),
   indispensable({
     name: 'lambda-down',
-    about: 'Lambda of the secondary accepts no invocation by functions',
+    about: 'Lambda in the secondary Region rejects invocations from functions',
     site: of('lambda'),
     fault: { kind: '500-before' },
   }),
   indispensable(
     {
       name: 'step-functions-down',
-      about: 'Step Functions of the secondary Region starts nothing',
+      about: 'Step Functions in the secondary Region cannot start executions',
       site: { ...of('states'), operation: 'StartExecution' },
       fault: { kind: '500-before' },
     },

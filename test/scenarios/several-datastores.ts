@@ -12,7 +12,8 @@ const standby = 'us-west-2';
 export const severalDatastores: readonly Scenario[] = [
   {
     name: 'several-datastores-lose-their-region',
-    about: 'The Region of two primaries is lost: both are promoted at once, and the third stays where it is.',
+    about:
+      'A Region with two primaries goes down: both datastores fail over concurrently, and the third stays where it is.',
     shape,
     play: async (stage) => {
       losePrimary(stage);
@@ -24,7 +25,7 @@ export const severalDatastores: readonly Scenario[] = [
   {
     name: 'several-datastores-and-one-is-lost',
     about:
-      'One primary cache of three dies, and its Region is well: that datastore is promoted elsewhere, the others stay.',
+      'One of three primary caches dies in a healthy Region: that datastore fails over, and the others stay where they are.',
     shape,
     play: async (stage) => {
       stage.caches.kill(stage.primary);
@@ -35,7 +36,7 @@ export const severalDatastores: readonly Scenario[] = [
   },
   {
     name: 'several-datastores-and-one-switched-off',
-    about: 'The Region of two primaries is lost, and one is switched off: the other is promoted, and that one only.',
+    about: 'A Region with two primaries goes down, and automation is off for one of them: only the other fails over.',
     shape,
     play: async (stage) => {
       await stage.people.putParameter(standby, '/failover/carts/switch', 'off');
@@ -48,7 +49,7 @@ export const severalDatastores: readonly Scenario[] = [
   {
     name: 'as-many-datastores-as-promised',
     about:
-      'The Region of 13 primaries is lost, under a third of AWS’s quotas: their runs publish all of them within 20 s, and their records follow within a minute. Three times as many are promised.',
+      'A Region with 13 primaries goes down, under a third of the AWS quotas: all of them are published within 20 s, and their DNS records are updated within a minute. The manual supports three times as many.',
     shape: 'many',
     play: async (stage) => {
       limitByQuotas(stage, 1 / 3);

@@ -13,9 +13,7 @@ const shardOf = ({ caches }: Stage, region: string, shard: number): Victims => (
   nodes: 'all',
 });
 
-/**
- * Waits until people in a Region are paged that `Probe` does not see every shard there. An earlier page does not count.
- */
+/** Waits until a Region pages that `Probe` cannot read every local shard. An earlier page does not count. */
 const untilProbeRanPages = async (stage: Stage, region: string): Promise<void> => {
   const since = stage.see.pages(region).length;
   const isPaged = (): boolean =>
@@ -27,8 +25,8 @@ const untilProbeRanPages = async (stage: Stage, region: string): Promise<void> =
 };
 
 /**
- * Whether clients are led to a Region. With cluster mode, only the configuration endpoint is published, which lists the
- * shards.
+ * Whether clients are pointed to a Region. With cluster mode, only the configuration endpoint is published, which lists
+ * the shards.
  */
 const leadsTo = ({ see }: Stage, region: string): boolean => {
   const { configuration, primary } = see.published(region) ?? {};
@@ -40,7 +38,7 @@ export const shards: readonly Scenario[] = [
   {
     name: 'shards-one-down-in-the-primary',
     about:
-      'One of three shards of the primary Region is down while the others serve: people are paged within minutes, and nothing is promoted.',
+      'One of three shards of the primary Region is down while the others serve: operators are paged within minutes, and nothing is promoted.',
     shape,
     play: async (stage) => {
       const shard = shardOf(stage, stage.primary, 0);
@@ -55,7 +53,7 @@ export const shards: readonly Scenario[] = [
   {
     name: 'shards-one-down-and-all-else-says-lost',
     about:
-      'One of three shards of the primary is down, its API is down, its cache cannot be reached, and clients fail: data of the other shards arrives, so nothing is promoted.',
+      "One of the primary's three shards is down, its API and cache are unreachable, and clients fail: data from the other shards is arriving, so nothing is promoted.",
     shape,
     play: async (stage) => {
       const { primary, preferred, witness, network, caches, alarms } = stage;
@@ -71,7 +69,7 @@ export const shards: readonly Scenario[] = [
   {
     name: 'shards-one-restarted-empty-then-all-lost',
     about:
-      'One of three shards of the primary dies and is back empty, and minutes later the Region is lost: promoted once, and the configuration endpoint is published.',
+      'One of three shards of the primary dies and is back empty, and minutes later the Region is lost: there is one promotion, and the configuration endpoint is published.',
     shape,
     play: async (stage) => {
       const shard = shardOf(stage, stage.primary, 1);
@@ -88,7 +86,7 @@ export const shards: readonly Scenario[] = [
   {
     name: 'shards-one-down-then-all-lost',
     about:
-      'One of three shards of the primary is down for minutes, then the Region is lost: that shard lost nothing meanwhile, so nobody is asked.',
+      "One of the primary's three shards is down for minutes, and the Region then goes down: that shard lost nothing in the meantime, so approval is not required.",
     shape,
     play: async (stage) => {
       const shard = shardOf(stage, stage.primary, 0);
@@ -102,7 +100,7 @@ export const shards: readonly Scenario[] = [
   {
     name: 'shards-one-of-the-heir-down',
     about:
-      'One of three shards of the secondary is down when the primary Region is lost: nothing is promoted, people are paged, and the page of a run that somebody starts says why it holds.',
+      "One of the secondary's three shards is down when the primary Region fails: nothing is promoted, a page is sent, and a manual run reports why it is held.",
     shape,
     play: async (stage) => {
       stage.caches.nemesis.kill(shardOf(stage, stage.preferred, 2));
@@ -116,7 +114,7 @@ export const shards: readonly Scenario[] = [
   {
     name: 'shards-one-of-the-heir-refuses-writes',
     about:
-      'One of three shards of the secondary has no memory left for writes: it is promoted, and published only once every shard takes writes.',
+      'One of three shards of the secondary has no memory left for writes: it is promoted, and published only once every shard accepts writes.',
     shape,
     play: async (stage) => {
       const shard = shardOf(stage, stage.preferred, 2);

@@ -29,7 +29,7 @@ const stopAfter = async (stage: Stage, step: AutomaticStep): Promise<string> => 
 
 const stoppedAfter = (step: AutomaticStep): Scenario => ({
   name: `stopped-by-a-human-after-${kebab(step)}`,
-  about: `A person stops the run as soon as ${step} has ended: Reconcile finds the loss, or the promotion, and finishes it with one promotion.`,
+  about: `An operator stops the run right after ${step}: Reconcile detects the outage or the promotion, and completes the failover with one promotion.`,
   play: async (stage) => {
     await stopAfter(stage, step);
     await untilPublished(stage);
@@ -50,7 +50,7 @@ const redriven = (step: AutomaticStep): Scenario => ({
   expect: { promotions: 1, primary: 'us-west-2' },
 });
 
-/** Runs that people stop, and redrive. */
+/** Runs that operators stop, and redrive. */
 export const stops: readonly Scenario[] = [
   stoppedAfter('AssessHealth'),
   stoppedAfter('PromoteRegion'),
@@ -60,7 +60,7 @@ export const stops: readonly Scenario[] = [
   {
     name: 'redriven-hours-later',
     about:
-      'A run that was stopped before its promotion is redriven six hours after its outage, while all is well: it promotes nothing.',
+      'A run that was stopped before its promotion is redriven six hours after its outage, while everything is healthy: it promotes nothing.',
     pace: { writeEveryMs: minute, lookEveryMs: minute },
     play: async (stage) => {
       const arn = await stopAfter(stage, 'AssessHealth');
@@ -74,7 +74,7 @@ export const stops: readonly Scenario[] = [
   },
   {
     name: 'stopped-again-and-again',
-    about: 'People stop every run as soon as it begins, for ten minutes: the next run promotes the secondary.',
+    about: 'Operators stop every run as soon as it begins, for ten minutes: the next run promotes the secondary.',
     play: async (stage) => {
       losePrimary(stage);
       for (let times = 0; times < 60; times += 1) {
@@ -88,7 +88,7 @@ export const stops: readonly Scenario[] = [
   {
     name: 'stopped-while-people-are-asked',
     about:
-      'A person stops the run that will request approval, and somebody answers the void request: a new run asks again, and that answer counts.',
+      'An operator stops a run that is waiting for approval, and someone responds to the void request: a new run requests approval again, and that response is accepted.',
     policy: { automation: 'approve' },
     play: async (stage) => {
       losePrimary(stage);

@@ -12,10 +12,10 @@ import {
   untilPublished,
 } from './moves.ts';
 
-/** The switch is turned off between two steps of a run, and on again five minutes later. */
+/** The automation switch is turned off between two steps of a run, and on again five minutes later. */
 const offAfter = (step: AutomaticStep): Scenario => ({
   name: `switch-off-after-${kebab(step)}`,
-  about: `The switch is turned off as soon as ${step} has ended, and on again five minutes later: nothing is changed meanwhile, and then the failover is finished, with one promotion.`,
+  about: `The automation switch is turned off right after ${step}, and on again five minutes later: nothing is changed in the meantime, and then the failover is finished, with one promotion.`,
   play: async (stage) => {
     let isOff = false;
     afterStep(stage, { step }, async () => {
@@ -39,12 +39,12 @@ const whileSwitch = async (stage: Stage, value: string, lasts = 6 * minute): Pro
   await staysFor(stage, lasts);
 };
 
-/** The switch parameter, with which people limit automation at runtime. */
+/** The switch parameter, with which operators limit automation at runtime. */
 export const switches: readonly Scenario[] = [
   {
     name: 'switch-off-during-a-loss',
     about:
-      'The switch is off when the primary Region is lost: nothing is promoted, people are paged, and the secondary is promoted once it is on.',
+      'The automation switch is off when the primary Region is lost: nothing is promoted, a page is sent, and the secondary is promoted once it is on.',
     play: async (stage) => {
       await whileSwitch(stage, 'off');
       await stage.people.turnSwitch(stage.preferred, undefined);
@@ -69,7 +69,8 @@ export const switches: readonly Scenario[] = [
   },
   {
     name: 'switch-forgotten-during-a-loss',
-    about: 'The switch stays off for more than an hour of an outage: people are paged, and paged again after an hour.',
+    about:
+      'The automation switch stays off for more than an hour of an outage: a page is sent, and is repeated after an hour.',
     play: async (stage) => {
       await whileSwitch(stage, 'off', hour + 10 * minute);
       const pages = stage.see.pages().filter(({ detail }) => String(detail?.subject).includes('OutageIgnored'));
@@ -80,7 +81,7 @@ export const switches: readonly Scenario[] = [
   {
     name: 'switch-with-nonsense-during-a-loss',
     about:
-      'The switch holds nonsense when the primary Region is lost: that counts as off, and nothing is promoted. After the outage, the switch gets a page of its own.',
+      'The automation switch has an invalid value when the primary Region goes down: it counts as off, and nothing is promoted. After the outage, the switch is paged separately.',
     play: async (stage) => {
       await whileSwitch(stage, '{"automation":');
       await untilPaged(stage, 'AutomationOff: the automation switch cannot be read', minute);
@@ -91,7 +92,8 @@ export const switches: readonly Scenario[] = [
   },
   {
     name: 'switch-unreadable-during-a-loss',
-    about: 'The switch cannot be read when the primary Region is lost: that counts as off, until it can be read.',
+    about:
+      'The automation switch cannot be read when the primary Region is lost: that counts as off, until it can be read.',
     play: async (stage) => {
       const heal = stage.faults.add(
         { service: 'ssm', region: stage.preferred, callers: 'functions' },
@@ -106,7 +108,8 @@ export const switches: readonly Scenario[] = [
   },
   {
     name: 'switch-with-an-end',
-    about: 'The switch is off until a set time: nothing is promoted before it, and the secondary is promoted after it.',
+    about:
+      'The automation switch is off until a set time: nothing is promoted before it, and the secondary is promoted after it.',
     play: async (stage) => {
       const until = new Date(stage.now() + 10 * minute).toISOString();
       const value = JSON.stringify({ automation: 'off', reason: 'maintenance', by: 'ann', until });
@@ -120,7 +123,7 @@ export const switches: readonly Scenario[] = [
   {
     name: 'switch-off-in-the-lost-region-only',
     about:
-      'The switch of the lost primary Region is off: the secondary Region reads its own switch only, and is promoted.',
+      'The automation switch of the lost primary Region is off: the secondary Region reads its own switch only, and is promoted.',
     play: async (stage) => {
       await stage.people.turnSwitch(stage.primary, 'off');
       losePrimary(stage);
@@ -130,7 +133,8 @@ export const switches: readonly Scenario[] = [
   },
   {
     name: 'switch-turned-to-and-fro',
-    about: 'The switch is turned off and on every ten seconds while the primary Region is lost: promoted once.',
+    about:
+      'The automation switch is turned off and on every ten seconds while the primary Region is lost: there is one promotion.',
     play: async (stage) => {
       losePrimary(stage);
       for (let times = 0; times < 30; times += 1) {

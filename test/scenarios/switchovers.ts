@@ -15,13 +15,13 @@ import {
 const home = 'us-east-1';
 const standby = 'us-west-2';
 
-/** People start a switchover to a Region, by default to the other one. */
+/** Operators start a switchover to a Region, by default to the other one. */
 const switchOver = (
   stage: Stage,
   { to = stage.preferred, ...more }: Readonly<Record<string, unknown>> & { readonly to?: string } = {},
 ): Promise<string> => stage.people.start(to, { mode: 'switchover', requestedBy: 'ada', ...more });
 
-/** A guard holds a switchover: the page names the guard, and nothing is changed. */
+/** A guard blocks a switchover: the page identifies the guard, and nothing changes. */
 const held = (
   guard: string,
   about: string,
@@ -29,7 +29,7 @@ const held = (
   { to }: { readonly to?: string } = {},
 ): Scenario => ({
   name: `switchover-held-by-${kebab(guard)}`,
-  about: `People move the primary on purpose, and ${about}: the run changes nothing and says why.`,
+  about: `An operator starts a switchover, and ${about}: the run does not change anything, and reports why.`,
   play: async (stage) => {
     await arrange(stage);
     await switchOver(stage, to === undefined ? {} : { to });
@@ -54,7 +54,7 @@ const interrupted = (
   steps.map((step) => ({
     ...(expect && step !== 'AssessHealth' && { expect }),
     name: `switchover-${what}-after-${kebab(step)}`,
-    about: `People move the primary on purpose, and ${about} as soon as ${step} has ended: clients are led to the primary, and write.`,
+    about: `An operator starts a switchover, and ${about} right after ${step}: clients are pointed to the primary and can write.`,
     play: async (stage) => {
       let execution = '';
       let isDone = false;
@@ -68,14 +68,14 @@ const interrupted = (
     },
   }));
 
-/** `SwitchOver` does not get the answer of ElastiCache. */
+/** `SwitchOver` does not receive ElastiCache's response. */
 const unheard = (
   name: string,
   kind: 'timeout-before' | 'timeout-after' | 'crash-after',
   { about, expect }: Pick<Scenario, 'about' | 'expect'>,
 ): Scenario => ({
   name: `switchover-${name}`,
-  about: `People move the primary on purpose, and ${about}`,
+  about: `An operator starts a switchover, and ${about}`,
   play: async (stage) => {
     const call = { service: 'elasticache', operation: 'FailoverGlobalReplicationGroup', times: 1 } as const;
     stage.faults.add({ ...call, function: 'SwitchOver', callers: 'functions' }, { kind });
@@ -87,8 +87,8 @@ const unheard = (
 });
 
 /**
- * AWS does not document in which order ElastiCache moves a healthy primary, nor how its health checks treat a primary
- * whose writes wait.
+ * AWS does not document the order in which ElastiCache moves a healthy primary, or how its health checks treat a
+ * primary with paused writes.
  */
 const where = (
   name: string,
@@ -96,7 +96,7 @@ const where = (
   { about, expect }: Pick<Scenario, 'about' | 'expect'>,
 ): Scenario => ({
   name: `switchover-where-${name}`,
-  about: `People move the primary there and back, and ${about}`,
+  about: `An operator switches over and back, and ${about}`,
   play: async (stage) => {
     Object.assign(stage.elasticache.behaviour, behaviour);
     await switchOver(stage);
@@ -111,11 +111,11 @@ const where = (
 
 const nothingLost = { promotions: 1, primary: standby, pages: ['No acknowledged writes were lost.'] };
 
-/** Switchovers: people move a healthy primary. */
+/** Switchovers: operators move a healthy primary. */
 export const switchovers: readonly Scenario[] = [
   {
     name: 'switchover',
-    about: 'People move a healthy primary: writes wait meanwhile, and none is lost.',
+    about: 'An operator switches over a healthy primary: writes are paused, and none are lost.',
     play: async (stage) => {
       await switchOver(stage);
       await untilPublished(stage);
@@ -129,7 +129,7 @@ export const switchovers: readonly Scenario[] = [
   },
   {
     name: 'switchover-there-and-back',
-    about: 'People move the primary to the other Regionand back again: the same request, and no write is lost.',
+    about: 'An operator switches over to the other Region and back with the same request: no writes are lost.',
     play: async (stage) => {
       await switchOver(stage);
       await untilPublished(stage);
@@ -142,7 +142,8 @@ export const switchovers: readonly Scenario[] = [
   },
   {
     name: 'switchover-then-loss',
-    about: 'The new primary is lost minutes after a switchover: there is no cooldown, and home takes over by itself.',
+    about:
+      'The new primary goes down minutes after a switchover: there is no cooldown, so the home Region takes over automatically.',
     play: async (stage) => {
       await switchOver(stage);
       await untilPublished(stage);
@@ -154,7 +155,8 @@ export const switchovers: readonly Scenario[] = [
   },
   {
     name: 'switchover-then-loss-while-it-settles',
-    about: 'The new primary is lost while the group is still `modifying`: home waits until that ends, and takes over.',
+    about:
+      'The new primary goes down while the group is still `modifying`: the home Region waits for that to end and then takes over.',
     play: async (stage) => {
       await switchOver(stage);
       await untilPublished(stage);
@@ -166,7 +168,8 @@ export const switchovers: readonly Scenario[] = [
   },
   {
     name: 'switchover-of-shards',
-    about: 'People move a healthy primary of three shards: writes wait on each of them, and none is lost.',
+    about:
+      'An operator switches over a healthy primary with three shards: writes are paused on each shard, and none are lost.',
     shape: 'shards',
     play: async (stage) => {
       await switchOver(stage);
@@ -177,7 +180,8 @@ export const switchovers: readonly Scenario[] = [
   },
   {
     name: 'switchover-without-a-fence',
-    about: 'People move a healthy primary and want no write to wait: some may be lost, and the page says so.',
+    about:
+      'An operator switches over a healthy primary without pausing writes: some may be lost, and the page says so.',
     play: async (stage) => {
       await switchOver(stage, { fence: false });
       await untilPublished(stage);
@@ -187,7 +191,7 @@ export const switchovers: readonly Scenario[] = [
   },
   {
     name: 'switchover-tried-first',
-    about: 'People ask what a switchover would do: they read it, and nothing is changed.',
+    about: 'An operator performs a dry run of a switchover: it reports the plan, and nothing changes.',
     play: async (stage) => {
       await switchOver(stage, { dryRun: true });
       await untilPaged(stage, 'writes are paused until');
@@ -219,7 +223,7 @@ export const switchovers: readonly Scenario[] = [
   },
   {
     name: 'switchover-after-a-long-calm',
-    about: 'Nobody moves the primary for longer than Lambda keeps an idle function: FenceCache is awake all the same.',
+    about: 'No switchover happens for longer than Lambda keeps an idle function: FenceCache is still active.',
     profile: 'economy',
     pace: { writeEveryMs: 20_000, lookEveryMs: 20_000 },
     play: async (stage) => {
@@ -233,8 +237,7 @@ export const switchovers: readonly Scenario[] = [
   },
   {
     name: 'switchover-home-too-soon',
-    about:
-      'People move the primary home while ElastiCache still settles: the run holds, and says for how long to wait.',
+    about: 'An operator fails back while ElastiCache is still settling: the run is held, and reports how long to wait.',
     play: async (stage) => {
       await switchOver(stage);
       await untilPublished(stage);
@@ -246,7 +249,8 @@ export const switchovers: readonly Scenario[] = [
   },
   {
     name: 'switchover-held-by-an-outage',
-    about: 'People move the primary on purpose while its Region is lost: the run holds, and the failover goes on.',
+    about:
+      'An operator starts a switchover while the primary Region is down: the run is held, and the failover continues.',
     play: async (stage) => {
       losePrimary(stage);
       await stage.advance(5_000);
@@ -257,11 +261,11 @@ export const switchovers: readonly Scenario[] = [
     expect: { promotions: 1, primary: standby },
   },
   unheard('answer-is-lost', 'timeout-after', {
-    about: 'the answer of ElastiCache is lost: writes wait until the primary has moved, and none is lost.',
+    about: "ElastiCache's response is lost: writes stay paused until the primary has moved, and none are lost.",
     expect: nothingLost,
   }),
   unheard('crashes-after-its-call', 'crash-after', {
-    about: 'SwitchOver crashes as it calls: CheckPromotion goes on holding writes back, and none is lost.',
+    about: 'SwitchOver crashes during its call: CheckPromotion keeps writes paused, and none are lost.',
     expect: nothingLost,
   }),
   unheard('call-is-lost', 'timeout-before', {
@@ -272,7 +276,7 @@ export const switchovers: readonly Scenario[] = [
     'the-old-primary-steps-down-first',
     { promotionOrder: 'primary-first' },
     {
-      about: 'the old one steps down before the new one takes writes: none is lost.',
+      about: 'the old primary steps down before the new one accepts writes: no writes are lost.',
       expect: { promotions: 2, primary: home, pages: ['No acknowledged writes were lost.'] },
     },
   ),
@@ -281,7 +285,7 @@ export const switchovers: readonly Scenario[] = [
     { healthChecks: 'write' },
     {
       about:
-        'a health check takes the waiting node for dead: its replica takes writes, and the page does not promise more than was seen.',
+        'a health check considers the paused node dead: its replica accepts writes, and the page claims only what was observed.',
       expect: { promotions: 2, primary: home },
     },
   ),

@@ -19,7 +19,7 @@ const stranded = (each: string): string =>
   `Clients that use ${each} cannot reach the primary: DNS points to another host.`;
 const bothStranded = `${stranded(name)} ${stranded(record)}`;
 
-/** The sandbox's delay of a health check, and five seconds for the first failure of the change. */
+/** The sandbox's health check delay, plus five seconds for the first failure of the change. */
 const followsWithin = 35 * second;
 
 const untilNameLeadsTo = ({ until, flag, see }: Stage, region: string, within: number): Promise<void> =>
@@ -31,7 +31,7 @@ interface Row {
   readonly name: string;
 }
 
-/** Throws unless the world is as the row says, now and for the given time. */
+/** Throws unless the world matches the row, now and for the given duration. */
 const holds = async (stage: Stage, row: Row, ms = 0): Promise<void> => {
   const { see, flag } = stage;
   const wanted = { ...row, record: see.host(row.record), name: see.host(row.name) };
@@ -43,7 +43,7 @@ const holds = async (stage: Stage, row: Row, ms = 0): Promise<void> => {
 const calm = (region: string): Row => ({ record: region, isRaised: false, name: region });
 const takenOver: Row = { record: home, isRaised: true, name: refuge };
 
-/** us-east-1 is lost with Route 53's control plane, and the name follows the refuge. */
+/** us-east-1 goes down with the Route 53 control plane, and the name moves to the takeover Region. */
 const takeOver = async (stage: Stage): Promise<void> => {
   stage.network.route53('down');
   losePrimary(stage);
@@ -63,7 +63,8 @@ const s3 = { service: 's3', region: refuge, callers: 'functions' } as const;
 const rows: readonly Scenario[] = [
   {
     name: 'takeover-refuge-lost-in-calm',
-    about: 'The refuge and its S3 are lost while all is well: the name stays with the primary.',
+    about:
+      'The takeover Region, including its S3, goes down while the primary is healthy: the name keeps pointing to the primary.',
     play: async (stage) => {
       stage.network.blackout(refuge);
       await holds(stage, calm(home), minute);
@@ -72,7 +73,8 @@ const rows: readonly Scenario[] = [
   },
   {
     name: 'takeover-not-needed',
-    about: 'The control plane stays up in a loss: the name follows the record, and no flag is raised.',
+    about:
+      'The control plane stays up during an outage: the name follows the DNS record, and the takeover flag is not raised.',
     play: async (stage) => {
       stage.network.route53('up');
       losePrimary(stage);
@@ -91,7 +93,7 @@ const rows: readonly Scenario[] = [
   {
     name: 'takeover-until-the-control-plane-is-back',
     about:
-      'The name follows the refuge without the control plane, and stays there when the old primary returns and when Reconcile stops. The flag goes six minutes after the record has followed.',
+      'The name moves to the takeover Region without the control plane, and stays there when the old primary recovers and when Reconcile stops. The flag is deleted six minutes after the DNS record is updated.',
     play: async (stage) => {
       await takeOver(stage);
       stage.network.heal(home);
@@ -113,7 +115,7 @@ const rows: readonly Scenario[] = [
       pages: [
         `The cache accepts writes: ${refuge} is the primary, and a test write succeeded. Clients that use ${name} will pick up the new endpoint in about a minute plus the DNS TTL. Clients that use ${record} cannot reach the primary`,
         `If any client still uses ${record}, point it to ${name}.`,
-        // Once the name has followed, line 1 excepts only the clients of the record.
+        // Once the name has moved, line 1 excludes only the clients that use the DNS record.
         `The cache accepts writes: a test write succeeded on every shard in ${refuge}. ${stranded(record)}\n`,
       ],
     },
@@ -126,7 +128,8 @@ const rows: readonly Scenario[] = [
       stage.network.heal(home);
       await stage.advance(2 * minute);
       await switchOverTo(stage, home);
-      // The refuge deletes its flag only when the API shows the roles, 50 s after home was published.
+      // The takeover Region deletes its flag only when the API reports the roles, 50 s after the home Region was
+      // published.
       await untilNameLeadsTo(stage, home, 2 * minute);
       await holds(stage, calm(home), minute);
     },
@@ -141,7 +144,7 @@ const rows: readonly Scenario[] = [
   {
     name: 'takeover-by-no-stale-refuge',
     about:
-      'The refuge is lost as the primary, and returns with its old view while the control plane is down: it raises no flag.',
+      'The takeover Region goes down while it is the primary, and recovers with a stale view while the control plane is down: it does not raise the flag.',
     play: async (stage) => {
       await switchOverTo(stage, refuge);
       await untilSettled(stage);
@@ -157,7 +160,8 @@ const rows: readonly Scenario[] = [
   },
   {
     name: 'takeover-after-a-stopped-run',
-    about: 'The run is stopped before UpdateDns: Reconcile raises the flag in the pass that publishes the refuge.',
+    about:
+      'The run is stopped before UpdateDns: Reconcile raises the flag in the pass that publishes the takeover Region.',
     play: async (stage) => {
       afterStep(stage, { step: 'PromoteRegion' }, () => stage.people.stop(runningIn(stage)));
       await takeOver(stage);
@@ -180,7 +184,7 @@ const rows: readonly Scenario[] = [
   },
   {
     name: 'takeover-by-a-separated-refuge',
-    about: 'People separate the refuge and publish it while the control plane is down: the name follows.',
+    about: 'An operator separates and publishes the takeover Region while the control plane is down: the name follows.',
     play: async (stage) => {
       stage.network.route53('down');
       await stage.people.turnSwitch(refuge, 'approve');
@@ -206,7 +210,8 @@ const rows: readonly Scenario[] = [
   },
   {
     name: 'takeover-with-a-wrong-endpoint',
-    about: 'The configured endpoint is not that of the refuge: people are paged in advance, and no flag is raised.',
+    about:
+      "The configured endpoint is not the takeover Region's: this is paged in advance, and the flag is not raised.",
     takeover: { endpoint: 'typo.sbx001.ng.0001.usw2.cache.amazonaws.com' },
     play: async (stage) => {
       await untilPaged(stage, 'TakeoverEndpointWrong', 3 * minute);
@@ -218,7 +223,7 @@ const rows: readonly Scenario[] = [
   },
   {
     name: 'takeover-by-a-third-region',
-    about: 'A Region that is not the refuge becomes the primary: the name follows the record.',
+    about: 'A Region other than the takeover Region becomes the primary: the name follows the DNS record.',
     shape: 'three',
     play: async (stage) => {
       await switchOverTo(stage, third);
@@ -230,7 +235,7 @@ const rows: readonly Scenario[] = [
   {
     name: 'takeover-flag-raised-in-calm',
     about:
-      'Somebody raises the flag while all is well: it is deleted. While the switch forbids that, the primary pages the command.',
+      'Someone raises the flag while everything is healthy: it is deleted. While the automation switch prevents that, the primary Region pages the command.',
     play: async (stage) => {
       await stage.flag.raise();
       await stage.until('the flag is gone', () => !stage.flag.isRaised(), { within: 2 * minute });
@@ -246,7 +251,7 @@ const rows: readonly Scenario[] = [
   {
     name: 'takeover-while-s3-hangs',
     about:
-      'S3 answers no function: the failover is as fast as ever, people are paged, and the takeover flag is raised later.',
+      'S3 does not respond to any function: the failover is not delayed, a page is sent, and the takeover flag is raised later.',
     play: async (stage) => {
       const heal = stage.faults.add(s3, { kind: 'timeout-before' });
       losePrimary(stage);
@@ -258,7 +263,8 @@ const rows: readonly Scenario[] = [
   },
   {
     name: 'takeover-flag-unseen',
-    about: 'The health checkers get no flag: the canary shows it in calm, and a failover says so within minutes.',
+    about:
+      'The health checkers cannot read the flag: the canary detects this before any outage, and a failover reports it within minutes.',
     play: async (stage) => {
       const show = stage.flag.hide();
       // The hourly check may have passed just before.

@@ -16,7 +16,7 @@ const scenarios: readonly Scenario[] = [
   {
     name: 'three-preferred-unfit',
     about:
-      "The preferred Region's cache is down when the primary is lost: within minutes people are asked in the next one, and approve.",
+      "The preferred Region's cache is down when the primary fails: the next Region requests approval within minutes, and an operator approves.",
     play: async (stage) => {
       stage.caches.kill(stage.preferred);
       losePrimary(stage);
@@ -29,7 +29,8 @@ const scenarios: readonly Scenario[] = [
   },
   {
     name: 'three-primary-and-preferred-dark',
-    about: 'The primary and the preferred Region are down together: people are asked in the third one, and approve.',
+    about:
+      'The primary and the preferred Region go down together: the third Region requests approval, and an operator approves.',
     play: async (stage) => {
       stage.network.blackout(stage.preferred);
       losePrimary(stage);
@@ -42,7 +43,7 @@ const scenarios: readonly Scenario[] = [
   {
     name: 'three-preferred-returns-before-the-answer',
     about:
-      'The preferred Region returns while people are asked in the third one: it takes over by itself, and their answer for the third no longer counts.',
+      'The preferred Region recovers while the third is waiting for approval: it takes over automatically, and the approval for the third Region is no longer valid.',
     play: async (stage) => {
       stage.network.blackout(stage.preferred);
       losePrimary(stage);
@@ -91,7 +92,7 @@ const scenarios: readonly Scenario[] = [
   {
     name: 'three-two-people-start-in-two-regions',
     about:
-      'Two people start a run in each secondary Region at the same time: every Region publishes the primary that there is in the end.',
+      'Two operators start a run at the same time, one in each secondary Region: every Region publishes the final primary.',
     play: async (stage) => {
       losePrimary(stage);
       await stage.advance(minute / 2);

@@ -16,7 +16,7 @@ export const deliveries: readonly Scenario[] = [
   {
     name: 'alarm-lost',
     about:
-      'Seven of ten events are lost, alarms and schedules alike: what still runs finds the loss, and promotes once.',
+      'Seven in ten alarm and schedule events are lost: the remaining ones detect the outage, and there is one promotion.',
     play: async (stage) => {
       stage.events.set({ lose: 0.7 });
       losePrimary(stage);
@@ -88,7 +88,7 @@ type Who = 'primary' | 'preferred';
 
 const skewedLoss = (who: Who, word: string, ms: number): Scenario => ({
   name: `clock-of-${who}-${word}`,
-  about: `The clock of the ${who} Region is ${word.replaceAll('-', ' ')} when the primary Region is lost: promoted once; people are asked first where the loss seems too large.`,
+  about: `The ${who} Region's clock is ${word.replaceAll('-', ' ')} when the primary Region goes down: there is one promotion, which requires approval if the estimated loss is too large.`,
   play: async (stage) => {
     stage.clocks.skew(stage[who], ms);
     await stage.advance(3 * minute);
@@ -120,7 +120,7 @@ export const clocks: readonly Scenario[] = [
   {
     name: 'clock-jumps-back-in-a-loss',
     about:
-      'The clock of the secondary Region jumps five minutes back while the primary Region is lost: promoted once, later.',
+      'The clock of the secondary Region jumps five minutes back while the primary Region is lost: there is one promotion, later.',
     play: async (stage) => {
       losePrimary(stage);
       await stage.advance(15 * second);

@@ -55,7 +55,7 @@ const trial = (name: string, about: string, { arrange, status, answers, says, ..
 
 const usual = { pauseIsProven: true, pausedNodeStays: true, oldNodesGoOn: true, secondaryRole: 'replica' } as const;
 
-/** Under each setting of the sandbox that stands for an unknown, the trial gives that setting's answer. */
+/** For each sandbox setting that models an unknown, the trial reports the value of that setting. */
 export const trials: readonly Scenario[] = [
   trial('as-assumed', 'passes with the configuration of gdf init, and measures the delays of the account.', {
     shape: 'default',
@@ -120,7 +120,7 @@ export const trials: readonly Scenario[] = [
   }),
   {
     name: 'trial-that-sees-nothing',
-    about: 'gdf trial keeps the file of an earlier trial if it ends before any answer.',
+    about: "gdf trial keeps an earlier trial's file if it ends without any results.",
     shape: 'game-days',
     play: async (stage) => {
       const folder = mkdtempSync(join(tmpdir(), 'trial-'));

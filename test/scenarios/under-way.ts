@@ -14,11 +14,12 @@ const pauseTooLate = async (stage: Stage): Promise<void> => {
   });
 };
 
-/** What people type while a promotion or a game day is under way. */
+/** Commands that operators run while a promotion or game day is in progress. */
 export const underWay: readonly Scenario[] = [
   {
     name: 'pause-after-the-call-of-a-failover',
-    about: 'gdf pause says that ElastiCache goes on, and its command serves clients although the run has stopped.',
+    about:
+      'gdf pause reports that the promotion will continue, and the command that it prints restores writes although the run has stopped.',
     play: async (stage) => {
       losePrimary(stage);
       await pauseTooLate(stage);
@@ -30,7 +31,7 @@ export const underWay: readonly Scenario[] = [
   },
   {
     name: 'commands-during-a-game-day',
-    about: 'gdf names the move and the game day that are under way, and a move by people ends the game day.',
+    about: 'gdf reports the cutover and the game day that are in progress, and a manual cutover ends the game day.',
     shape: 'game-days',
     play: async (stage) => {
       await stage.people.start(away, { soak: 60, requestedBy: 'schedule' }, { workflow: 'game-day' });

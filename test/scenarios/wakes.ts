@@ -13,7 +13,7 @@ import {
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { losePrimary, minute, untilAsked, untilPaged } from './moves.ts';
 
-/** Plays, and fails unless the last words of the pager's keys match. */
+/** Runs the scenario, and fails unless the last words of the pager's dedup keys match. */
 const waking =
   (expected: RegExp, play: Scenario['play']): Scenario['play'] =>
   async (stage) => {
@@ -39,20 +39,20 @@ const lostAfter =
 const nights: readonly Scenario[] = [
   {
     name: 'maintenance-wakes-nobody',
-    about: "A node's failover and a resync wake nobody. Mail still gets the alarm.",
+    about: 'A node failover and a resync do not open an incident. The alarm is still sent by email.',
     play: waking(nobody, maintenance),
     expect: { promotions: 0, pages: ['replication-broken'] },
   },
   {
     name: 'failover-and-failback-wake-once',
-    about: 'A failover and the failback wake people only for the approval. The third Region wakes nobody.',
+    about: 'A failover and its failback open an incident only for the approval. The third Region does not open one.',
     shape: 'three',
     play: waking(/^APPROVE$/, failoverAndBack('up')),
     expect: { promotions: 2, primary: 'us-east-1' },
   },
   {
     name: 'automatic-failover-wakes-once',
-    about: 'An automatic failover wakes people by its own page.',
+    about: 'An automatic failover opens an incident with its own page.',
     shape: 'three',
     policy: { automation: 'auto' },
     play: waking(
@@ -63,13 +63,14 @@ const nights: readonly Scenario[] = [
   },
   {
     name: 'decline-wakes-nobody',
-    about: 'Neither a decline nor the return of the Region wakes people. The page of the decline knows of the outage.',
+    about:
+      "Neither a declined request nor the Region's recovery opens an incident. The page about the decline mentions the outage.",
     play: waking(/^APPROVE$/, declined),
     expect: { promotions: 0, pages: ['you will be asked again', 'probe-ran'] },
   },
   {
     name: 'request-after-a-decline-wakes',
-    about: 'The incident of a declined request stays open, and the next request opens another.',
+    about: 'The incident for a declined request stays open, and the next request opens another.',
     policy: { ...asInitWrites.policy, approval: 120 },
     play: waking(/^APPROVE,20[^,]+$/, async (stage) => {
       losePrimary(stage);
@@ -80,43 +81,44 @@ const nights: readonly Scenario[] = [
   },
   {
     name: 'late-secret-wakes-once-a-region',
-    about: "The checks are blind while each Region has an incident for that. The dead man's switch stays quiet.",
+    about:
+      "The checks cannot read the cache, and each Region already has an incident for that. The dead man's switch does not fire.",
     shape: 'secret',
     play: waking(/^HELD,HELD$/, lateSecret),
     expect: { promotions: 0 },
   },
   {
     name: 'dead-shard-of-the-standby-wakes-once',
-    about: 'A shard of the standby is dead. Its problem wakes people before the blind checks would.',
+    about: "One of the standby's shards is dead. That problem opens an incident before the failing checks would.",
     shape: 'shards',
     play: waking(/^ShardNotReplicated$/, deadShard('preferred')),
   },
   {
     name: 'dead-probe-wakes',
-    about: 'Probe does not run, and nothing else is wrong. The delayed alarm wakes people.',
+    about: 'Probe is not running, and nothing else is wrong. The delayed alarm opens an incident.',
     play: waking(/^failover-checks-stopped$/, deadProbe),
   },
   {
     name: 'lost-standby-wakes-once',
-    about: 'A datastore and a cache lose their other Region. That wakes people once, and its return wakes nobody.',
+    about: 'A datastore and a cache lose their other Region. This opens one incident, and the recovery opens none.',
     shape: 'backups',
     play: waking(/^NoStandby$/, lostStandby),
     expect: { promotions: 0, pages: ['StandbyAway'] },
   },
   {
     name: 'flapping-cache-wakes-once',
-    about: 'The cache of the primary hangs for 20 s in every 40 s. That wakes people once.',
+    about: 'The primary cache hangs for 20 s out of every 40 s. This opens one incident.',
     play: waking(/^PrimaryFlapping$/, flapping('cache', 20)),
     expect: { promotions: 0 },
   },
   {
     name: 'outage-wakes-without-reconcile',
-    about: 'Reconcile does not run, and the primary is lost. The request for approval wakes people.',
+    about: 'Reconcile is not running, and the primary goes down. The approval request opens an incident.',
     play: waking(/APPROVE/, lostAfter(stopReconcile, 3)),
   },
   {
     name: 'outage-wakes-without-the-workflow',
-    about: 'No run can be started, and the primary is lost. Reconcile wakes people.',
+    about: 'Runs cannot be started, and the primary goes down. Reconcile opens an incident.',
     play: waking(
       /HEL[PD]/,
       lostAfter(({ faults }) => faults.add({ operation: 'StartExecution' }, { kind: '500-before' }), 8),
@@ -124,7 +126,8 @@ const nights: readonly Scenario[] = [
   },
   {
     name: 'stranded-record-wakes',
-    about: 'People promote in the console while Route 53 is down. The record gets its incident before the outage ends.',
+    about:
+      'An operator promotes in the console while Route 53 is down. An incident opens for the DNS record before the outage is resolved.',
     play: waking(/^APPROVE,RecordNotChanged$/, async (stage) => {
       losePrimary(stage);
       await untilAsked(stage);
@@ -134,7 +137,8 @@ const nights: readonly Scenario[] = [
   },
   {
     name: 'moves-by-others-are-told',
-    about: 'Another tool updates the DNS record, and later moves the primary. Each is paged once, and wakes nobody.',
+    about:
+      'Another tool changes the DNS record and later moves the primary. Each change is paged once, without opening an incident.',
     play: waking(nobody, async (stage) => {
       await stage.people.editRecord(stage.see.host(stage.preferred));
       await untilPaged(stage, 'RecordMoved resolved', 8 * minute);
@@ -147,5 +151,5 @@ const nights: readonly Scenario[] = [
   },
 ];
 
-/** Who is woken while the pager gets no composite alarm. */
+/** The incidents that open when composite alarms are not sent to the pager. */
 export const wakes: readonly Scenario[] = nights.map((night) => ({ ...asInitWrites, ...night }));

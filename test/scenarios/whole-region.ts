@@ -14,7 +14,7 @@ export const wholeRegion: readonly Scenario[] = [
   {
     name: 'evacuation-held-killed-and-repeated',
     about:
-      'A planned evacuation moves nothing while one dry run objects. The next one is killed during its first switchover, and a third continues: each datastore moves once.',
+      'A planned evacuation does not move anything while one dry run is blocked. A second is killed during its first switchover, and a third resumes it: each datastore moves once.',
     shape,
     play: async (stage) => {
       await stage.people.putParameter(west, '/failover/carts/switch', 'off');
@@ -43,7 +43,7 @@ export const wholeRegion: readonly Scenario[] = [
   {
     name: 'evacuation-without-route-53',
     about:
-      'Route 53 fails while people confirm an evacuation. It holds until they allow once that DNS stays. The way home is not held, because the records never left.',
+      'Route 53 fails while an operator is confirming an evacuation. It is held until the operator allows stale DNS. The failback is not held, because the DNS records never changed.',
     shape,
     play: async (stage) => {
       const anyway = /To move anyway.*\n.*evacuate us-east-1 --allow-stale-dns/;
@@ -65,7 +65,7 @@ export const wholeRegion: readonly Scenario[] = [
   {
     name: 'evacuation-slower-than-automation',
     about:
-      'People read the dry runs of an evacuation while automatic runs promote: each datastore is promoted once, and counts as moved.',
+      'Operators read the dry runs of an evacuation while automatic runs promote: each datastore is promoted once, and counts as moved.',
     shape,
     play: async (stage) => {
       losePrimary(stage);
@@ -84,7 +84,7 @@ export const wholeRegion: readonly Scenario[] = [
   {
     name: 'evacuation-by-failovers-that-a-second-person-approves',
     about:
-      'An evacuation overrides a guard that may lose data. Its requester cannot approve all. A colleague can, but only the question that was on the list.',
+      'An evacuation overrides a guard that may lose data. Its requester cannot approve all requests. A colleague can, but only the request that was listed.',
     shape,
     play: async (stage) => {
       const order = {
@@ -118,7 +118,8 @@ export const wholeRegion: readonly Scenario[] = [
   },
   {
     name: 'approve-all-behind-a-cut-link',
-    about: 'Only the link is cut, and a run asks. gdf says first that the primary takes writes, and approves nothing.',
+    about:
+      'A run requests approval during a network partition. gdf first reports that the primary accepts writes, and does not approve anything.',
     shape: 'default',
     play: async (stage) => {
       stage.network.cut(east, west);
@@ -137,7 +138,7 @@ export const wholeRegion: readonly Scenario[] = [
 interface Expected {
   readonly status: number;
   readonly says: readonly RegExp[];
-  /** What happens between the table and the confirmation. */
+  /** An action to perform between the table and the confirmation. */
   readonly whileAsked?: () => Promise<void>;
 }
 
@@ -162,7 +163,7 @@ const compare = (status: number, text: string, expected: Expected): void => {
 
 const killed = new Error('killed');
 
-/** A gdf that ends at its next wait once the condition holds. */
+/** A gdf that exits at its next wait once the condition is true. */
 const killedWhen = (session: Session, isKilled: () => boolean): Session => ({
   ...session,
   world: (...given) => {

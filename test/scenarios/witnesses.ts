@@ -6,7 +6,7 @@ export const witnesses: readonly Scenario[] = [
   {
     name: 'witness-region-black-in-a-loss',
     about:
-      'The witness Region, with the client alarm in it, is down as well: nothing is promoted until it is back, and people are paged.',
+      'The witness Region, with the client alarm in it, is down as well: nothing is promoted until it is back, and a page is sent.',
     play: async (stage) => {
       stage.network.blackout(stage.witness);
       losePrimary(stage);
@@ -18,7 +18,8 @@ export const witnesses: readonly Scenario[] = [
   },
   {
     name: 'witness-region-black-people-decide',
-    about: 'The witness Region is down as well, and a person overrides the missing confirmation: promoted once.',
+    about:
+      'The witness Region is down as well, and an operator overrides the missing confirmation: there is one promotion.',
     play: async (stage) => {
       stage.network.blackout(stage.witness);
       losePrimary(stage);
@@ -31,7 +32,7 @@ export const witnesses: readonly Scenario[] = [
   {
     name: 'heir-network-never-had-a-path',
     about:
-      'The secondary Region never reaches the primary cache: its own reach does not count, and the others confirm the loss.',
+      'The secondary Region never has a path to the primary cache: its own check does not count, and the other sources confirm the outage.',
     play: async (stage) => {
       stage.network.cut(stage.primary, stage.preferred, 'cache');
       await staysFor(stage, 6 * minute);
@@ -52,7 +53,7 @@ export const witnesses: readonly Scenario[] = [
   },
   {
     name: 'stale-answers-over-health',
-    about: 'Half of all reads answer with the state of a minute ago, over a healthy datastore: nothing is promoted.',
+    about: 'Half of all reads return the state from a minute ago, for a healthy datastore: nothing is promoted.',
     play: async (stage) => {
       stage.faults.add({ chance: 0.5, callers: 'functions' }, { kind: 'stale', ms: minute });
       await staysFor(stage, 8 * minute);

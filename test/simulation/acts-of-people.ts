@@ -2,7 +2,7 @@ import { names } from '../../functions/contract/names.ts';
 import type { Stage } from '../stage/stage.ts';
 import { oneOf } from './dice.ts';
 
-/** Something that a person does by hand during a scenario. `end` undoes it if it lasts. */
+/** A manual operator action during a scenario. `end` undoes it if it has a lasting effect. */
 export interface Act {
   /** Kebab case, unique. */
   readonly name: string;
@@ -16,7 +16,7 @@ const switchAt = (word: string): Act => ({
   end: ({ people, preferred }) => people.turnSwitch(preferred, undefined),
 });
 
-/** The person is outside every Region and does not know what else happens. Each act happens at most once in a run. */
+/** The operator is outside every Region and unaware of other events. Each act happens at most once per run. */
 export const acts: readonly Act[] = [
   switchAt('off'),
   switchAt('observe'),

@@ -6,7 +6,7 @@ import { away, home, inUse, saying, told } from './with-gdf.ts';
 const move = 'gdf restore catalog --fresh';
 const untilCall = (stage: Stage, call: string) => stage.next(call, ({ name }) => name === call, { within: hourMs });
 
-test('a move takes the newest writes along, is not undone by the same command, and goes home once the old cluster is gone', () =>
+test('a move includes the latest writes, is not undone by repeating the command, and fails back once the old cluster is deleted', () =>
   told('cache-both-ways', async (stage, gdf) => {
     expect(await gdf(`${move} --dry-run`)).toMatchObject(saying(0, /stop your writers.*Nothing changed/s));
     await stage.caches.write(home, 'first');
@@ -25,7 +25,7 @@ test('a move takes the newest writes along, is not undone by the same command, a
     expect(['first', 'second'].map((key) => stage.see.holds(home, key))).toEqual([true, true]);
   }));
 
-test('a move does not take the backup that another run began in the same minute', () =>
+test('a move does not use a backup that another run started in the same minute', () =>
   told('cache', async (stage, gdf) => {
     await stage.advance(5 * minuteMs - (stage.now() % minuteMs));
     await stage.people.start(home, { datastore: undefined, cache: 'catalog' }, { workflow: 'backup' });
@@ -36,7 +36,7 @@ test('a move does not take the backup that another run began in the same minute'
     expect(await gdf(`${move} --region ${home}`)).toMatchObject(saying(2, /add this to backups.catalog.restore/));
   }));
 
-test('a move stops if somebody deletes the cluster for a rollback meanwhile', () =>
+test('a move stops if someone deletes the cluster for a rollback in the meantime', () =>
   told('cache-both-ways', async (stage, gdf) => {
     const moving = gdf(move);
     await untilCall(stage, 'elasticache:CreateReplicationGroup');
@@ -61,7 +61,7 @@ test('a full cache moves to larger nodes, and a dead one is restored instead', (
     expect((await gdf(`gdf evacuate ${away}`)).text).toContain(`gdf restore catalog --region ${home}`);
   }));
 
-test('a move restores no backup that is in doubt', () =>
+test('a move does not restore a suspect backup', () =>
   told('cache', async (stage, gdf) => {
     stage.caches.kill(home);
     stage.caches.restart(home);
@@ -71,7 +71,7 @@ test('a move restores no backup that is in doubt', () =>
     expect(inUse(stage)).toBe(home);
   }));
 
-test('with a lost Region, gdf lists the copies and starts no move', () =>
+test('when a Region is down, gdf lists the copies and does not start a move', () =>
   told('cache', async (stage, gdf) => {
     await gdf('gdf backup');
     await stage.advance(3 * minuteMs);

@@ -8,7 +8,7 @@ import { away, home, saying, told } from './with-gdf.ts';
 const pageWith = (stage: Stage, subject: RegExp): string =>
   String(stage.see.pages().findLast(({ detail }) => subject.test(String(detail?.subject)))?.detail?.message);
 
-test('people learn before an outage that their sessions expire between backups, and nobody is paged', () =>
+test('operators are warned before an outage that their sessions expire between backups, without a page', () =>
   told('spares', async (stage, gdf) => {
     stage.caches.store(home, 2000, { ttlMs: 30 * minuteMs });
     await gdf('gdf backup');
@@ -47,7 +47,7 @@ test.each([
   ['answers', undefined, /The last good backup is \d+ min old\. A restore would recover at most \d+ keys/],
   ['denies the read', 'deny', /To see how old the last backup is/],
   ['does not answer', 'timeout-before', /To see how old the last backup is/],
-] as const)('the page of an outage comes in time if S3 %s', (_, kind, words) =>
+] as const)('an outage is paged on time if S3 %s', (_, kind, words) =>
   told('spares', async (stage, gdf) => {
     stage.caches.store(home, 2000, { ttlMs: 30 * minuteMs });
     await gdf('gdf backup');
@@ -58,11 +58,11 @@ test.each([
   }),
 );
 
-test('after a queue has drained, the page and the dry run say that finished jobs would run again', () =>
+test('after a queue has drained, the page and the dry run warn that completed jobs would run again', () =>
   told('spares', async (stage, gdf) => {
     stage.caches.store(home, 90, { prefix: 'job' });
     await gdf('gdf backup');
-    // So few keys are no loss to the check of every minute.
+    // The per-minute check does not treat so few keys as data loss.
     stage.caches.flush(home);
     await stage.advance(2 * minuteMs);
     await gdf('gdf backup');

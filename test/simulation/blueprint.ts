@@ -9,7 +9,7 @@ import { type Code, loadHandlers } from './functions/handlers.ts';
 import { hideSharedConfig, interceptSdkClients } from './functions/sending.ts';
 import { buildWorld } from './world.ts';
 
-/** What all runs of a shape share. */
+/** The state that all runs of a shape share. */
 export interface Blueprint {
   readonly config: Config;
   readonly layout: Layout;

@@ -15,7 +15,7 @@ const pagesOf = (stage: Stage): string =>
     .map(({ detail }) => `${detail?.subject}\n${detail?.message}`)
     .join('\n');
 
-test('a full cache keeps its clients, whoever starts a restore', () =>
+test('a full cache keeps its clients, regardless of who starts a restore', () =>
   told('cache', async (stage, gdf) => {
     await backUp(stage, gdf);
     stage.caches.nemesis.ail({ ...stage.caches.clusterIn(home), nodes: 'all' }, 'oom');
@@ -25,7 +25,7 @@ test('a full cache keeps its clients, whoever starts a restore', () =>
     expect(inUse(stage)).toBe(home);
   }));
 
-test('whoever would move clients back to a full cluster reads that first', () =>
+test('an operator is warned before moving clients back to a full cluster', () =>
   told('cache', async (stage, gdf) => {
     const warning = /catalog-use1 in us-east-1 currently holds \d+ keys?, but returns OOM/;
     stage.caches.nemesis.ail({ ...stage.caches.clusterIn(home), nodes: 'all' }, 'oom');
@@ -36,7 +36,7 @@ test('whoever would move clients back to a full cluster reads that first', () =>
     expect(await gdf(`gdf restore --existing --region ${home} --dry-run`)).toMatchObject(saying(0, warning));
   }));
 
-test('the page of an outage has the command that moves clients to an outdated cluster, behind the one that checks', () =>
+test('an outage page lists the command that moves clients to an outdated cluster after the command that checks it', () =>
   told('cache', async (stage, gdf) => {
     await gdf('gdf restore --fresh');
     await stage.advance(65 * minuteMs);
@@ -61,7 +61,7 @@ test('with one dead shard, pages say that the others still have their data', () 
     expect(pagesOf(stage)).toMatch(/Other shards are still responding.*some shards are not responding/s);
   }));
 
-test('behind a cut link, gdf moves clients only with --existing, and says what it sees', () =>
+test('during a network partition, gdf moves clients only with --existing, and reports what it detects', () =>
   told('cache', async (stage, gdf) => {
     await backUp(stage, gdf);
     stage.network.route53('up');
@@ -94,7 +94,7 @@ test('while a rollback runs, nothing advises or starts a second restore', () =>
     expect(pagesOf(stage)).toMatch(/^(?!.*gdf restore).*Wait for the restore.*RESTORED/s);
   }));
 
-test('if Step Functions cannot be asked, the page still sees that the cluster is being created', () =>
+test('if Step Functions is unavailable, the page still reports that the cluster is being created', () =>
   told('cache-both-ways', async (stage, gdf) => {
     const backup = await backUp(stage, gdf);
     stage.faults.add({ service: 'states', function: 'WatchCaches' }, { kind: 'timeout-before' });
@@ -104,7 +104,7 @@ test('if Step Functions cannot be asked, the page still sees that the cluster is
     expect(pagesOf(stage)).toMatch(/^(?!.*gdf restore).*Wait: ElastiCache is recreating/s);
   }));
 
-test('a restore that somebody stops in an outage is paged once', () =>
+test('a restore that someone stops in an outage is paged once', () =>
   told('cache', async (stage, gdf) => {
     await backUp(stage, gdf);
     stage.network.blackout(home);
@@ -116,7 +116,7 @@ test('a restore that somebody stops in an outage is paged once', () =>
     expect(pagesOf(stage).match(/Someone stopped a restore/g)).toHaveLength(1);
   }));
 
-test("a datastore's copy gets no clients, and has no outage", () =>
+test("a datastore's copy never gets clients or has an outage", () =>
   told('sharded-backups', async (stage, gdf) => {
     expect(await gdf('gdf restore archive --existing')).toMatchObject(saying(1, /cannot serve clients/));
     stage.network.blackout(home);

@@ -5,7 +5,7 @@ import { loadScenarios } from './campaign/scenarios.ts';
 
 const scenarios = await loadScenarios();
 
-/** The share of the scenarios in the quick part. The seed differs from that of test/scenarios.test.ts. */
+/** The subset of scenarios in the quick part. The seed differs from the one in test/scenarios.test.ts. */
 test.each([
   ['an automatic failover', 'blackout'],
   ['an approval', 'second-person-approves'],
@@ -19,7 +19,7 @@ test.each([
   ['a rollback', 'rollback-after-a-flush'],
   ['a restore test', 'restore-test-passes'],
   ['the trial', 'trial-as-assumed'],
-])('%s ends as expected, and breaks no promise: %s', async (_, name) => {
+])('%s ends as expected, and violates no guarantee: %s', async (_, name) => {
   const scenario = scenarios.get(name);
   if (!scenario) throw new RangeError(`no scenario called ${name}`);
   expect(problemsOf(await simulateRun({ seed: 1, scenario }), scenario)).toEqual([]);

@@ -26,7 +26,7 @@ const restoredIn = (stage: Stage, region: string) =>
   stage.elasticache.cluster({ region, id: region === home ? 'catalog-use1-b' : 'catalog-usw2' });
 
 test.each(['spares', 'sharded-spares', 'lone-node', 'serverless'] as const)(
-  'a dead cache comes back with the engine to which it was upgraded: %s',
+  'a dead cache is restored with its upgraded engine: %s',
   (shape) =>
     told(shape, async (stage, gdf) => {
       await changeAfterBackup(stage, gdf, [redis, valkey]);
@@ -37,7 +37,7 @@ test.each(['spares', 'sharded-spares', 'lone-node', 'serverless'] as const)(
     }),
 );
 
-test('the hourly check remembers the engine and the node type for the loss of their Region', () =>
+test('the hourly check records the engine and node type in case their Region goes down', () =>
   told('cache', async (stage, gdf) => {
     await changeAfterBackup(stage, gdf, [redis, { ...valkey, nodeType: 'cache.r7g.2xlarge' }]);
     await stage.advance(hourMs);
@@ -48,7 +48,7 @@ test('the hourly check remembers the engine and the node type for the loss of th
     expect(restoredIn(stage, away)).toMatchObject({ engine: 'valkey', nodeType: 'cache.r7g.2xlarge' });
   }));
 
-test('an engine that the other Region cannot run is paged within the hour, and costs no restore', () =>
+test('an engine that the other Region does not support is paged within an hour, and does not prevent a restore', () =>
   told('cache', async (stage, gdf) => {
     stage.elasticache.behaviour.flaws = { 'valkey 8.2': 'absent' };
     await changeAfterBackup(stage, gdf, [redis, valkey]);
@@ -62,7 +62,7 @@ test('an engine that the other Region cannot run is paged within the hour, and c
     expect(restoredIn(stage, away)).toMatchObject({ engine: 'redis' });
   }));
 
-test('a backup of a later engine keeps its own, and the dry run warns of that', () =>
+test('a backup from a later engine version keeps that version, and the dry run warns about it', () =>
   told('cache', async (stage, gdf) => {
     await changeAfterBackup(stage, gdf, [{ engine: 'valkey', engineVersion: '7.2.6' }, redis]);
     const warning = /would run Valkey 7.2 like its backup, but the cache runs Redis OSS 7.1/;
@@ -70,7 +70,7 @@ test('a backup of a later engine keeps its own, and the dry run warns of that', 
     expect(restoredIn(stage, away)).toMatchObject({ engine: 'valkey' });
   }));
 
-test('gdf ready names what the hourly check has seen, until a backup has it', () =>
+test('gdf ready reports a change that the hourly check detected until a backup includes it', () =>
   told('sharded-spares', async (stage, gdf) => {
     await stage.elasticache.addShard(stage.caches.clusterIn(home));
     await stage.advance(hourMs);

@@ -5,7 +5,7 @@ import { loadScenarios } from './campaign/scenarios.ts';
 
 const scenarios = await loadScenarios();
 
-/** Plays a scenario, and returns its problems and the most functions that called AWS with one role. */
+/** Runs a scenario, and returns its problems and the most functions that called AWS with one role. */
 const played = async (name: string, compact?: true) => {
   const found = scenarios.get(name);
   if (!found) throw new RangeError(`no scenario called ${name}`);
@@ -26,7 +26,7 @@ const stories = [
   'restore-test-passes',
 ];
 
-test.each(stories)('with compact, %s ends as expected, and breaks no promise', async (name) => {
+test.each(stories)('with compact, %s ends as expected, and violates no guarantee', async (name) => {
   const { problems, sharing } = await played(name, true);
   expect(problems).toEqual([]);
   expect(sharing).toBeGreaterThan(2);

@@ -1,8 +1,8 @@
 import { seededRandom } from '../../sandbox/world/options.ts';
 
 /**
- * A seeded source of random numbers in [0, 1). Each purpose has its own, so that one more number for one purpose does
- * not change the numbers of the others.
+ * A seeded source of random numbers in [0, 1). Each purpose has its own source, so that an extra draw for one does not
+ * affect the others.
  */
 export const diceFor = (seed: number, purpose: string): (() => number) => {
   let mixed = seed | 0;

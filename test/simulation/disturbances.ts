@@ -52,7 +52,7 @@ export const disturb = (stage: Stage, asked: Disturbances, dice: () => number): 
       if (isOver) return;
       const one = await begin();
       ends.add(one);
-      // What a person does takes time, so everything may be healed by now.
+      // An operator's action takes time, so everything may be healed by now.
       if (isOver) await end(one);
       else stage.after(lastsMs, () => end(one));
     });
@@ -84,7 +84,7 @@ const killed = (
   return () => caches.nemesis.restart(victims);
 };
 
-/** An action that AWS refuses, or that gets no answer, is not repeated. */
+/** An action that AWS rejects or does not respond to is not retried. */
 const acted = async (
   stage: Stage,
   { person, dice }: { person: string; dice: () => number },

@@ -29,7 +29,7 @@ const byHand: Edit = () => ({ byHand: true });
 const notSeparated: Edit = () => ({ separated: undefined });
 const invalid: Edit = () => ({ owner: 'mallory' });
 
-/** After the edit, every Region that answers publishes what it did before, under an epoch that outranks the edit. */
+/** After the edit, every responsive Region republishes its previous endpoint with an epoch that outranks the edit. */
 const isRepaired = async (stage: Stage, region: string, edits: readonly Edit[]): Promise<void> => {
   const { see, ecs } = stage;
   const regions = stage.regions.filter((each) => !see.isDark(each));
@@ -52,7 +52,7 @@ const isRepaired = async (stage: Stage, region: string, edits: readonly Edit[]):
   expect(advice.filter((line) => line.includes(foreign) && /^What to do|should point/.test(line))).toEqual([]);
 };
 
-describe('an edit of the endpoint parameter is repaired, reaches nothing else, and wakes people', () => {
+describe('an edit to the endpoint parameter is repaired, does not spread, and opens an incident', () => {
   test.each<[string, Shape, string, Edit[]]>([
     ['a host at the primary', 'two', east, [host]],
     ['a host that is called separated', 'two', east, [host, separated]],
@@ -92,7 +92,7 @@ describe('an edit of the endpoint parameter is repaired, reaches nothing else, a
   );
 });
 
-test.each([east, west])('a separation by hand is not published by a foreign host in %s', (region) =>
+test.each([east, west])('a foreign host in %s does not cause a manual separation to be published', (region) =>
   keepsPromises({}, async (stage) => {
     await stage.people.disassociate(west);
     await stage.advance(6 * minuteMs);
@@ -100,7 +100,7 @@ test.each([east, west])('a separation by hand is not published by a foreign host
   }),
 );
 
-test('a separation by hand is not announced in the key for a foreign host', () =>
+test('a foreign host does not cause a manual separation to be announced in the key', () =>
   keepsPromises({ shape: 'two' }, async (stage) => {
     await stage.people.disassociate(west);
     await stage.advance(6 * minuteMs);
@@ -113,7 +113,7 @@ test('a separation by hand is not announced in the key for a foreign host', () =
 test.each([
   ['the primary', notSeparated],
   ['separated', separated],
-])('a standby that another Region calls %s gets no clients, although its hosts are real', (_, claim) =>
+])('a standby that another Region marks as %s does not get clients, although its hosts are real', (_, claim) =>
   keepsPromises({}, async (stage) => {
     const before = plainHosts(stage, east);
     await edit(stage, east, [naming(west), claim, () => ({ primary: stage.see.host(west), reader: undefined })]);
@@ -127,7 +127,7 @@ test.each([
 test.each([
   ['the spare', east, 'catalog-use1-b'],
   ['the other Region', west, 'catalog-usw2'],
-])('an edit right after a move to %s sends no client back', (_, region, id) =>
+])('an edit right after a cutover to %s does not send clients back', (_, region, id) =>
   told('spares', async (stage, gdf) => {
     await gdf('gdf backup catalog');
     const isMove = ({ kind, name, detail }: Entry) =>
@@ -144,7 +144,7 @@ test.each([
   }),
 );
 
-test('an edit in the standby does not hold the failover to it', () =>
+test('an edit in the standby Region does not block a failover to it', () =>
   keepsPromises({ pace: { writeEveryMs: 5000, lookEveryMs: 5000 } }, async (stage) => {
     stage.network.blackout(east);
     await edit(stage, west, [host, separated, naming(west)]);
@@ -154,7 +154,7 @@ test('an edit in the standby does not hold the failover to it', () =>
     expect(stage.see.published(west)).toMatchObject({ primary: stage.see.host(west) });
   }));
 
-test('gdf status believes no edit, also while automation is off', () =>
+test('gdf status does not trust an edit, even while automation is off', () =>
   told({ shape: 'two', ecsServices: true }, async (stage, gdf) => {
     await stage.people.turnSwitch(east, 'off');
     await edit(stage, east, [host, separated]);
@@ -166,7 +166,7 @@ test('gdf status believes no edit, also while automation is off', () =>
     expect(subjects).toEqual(expect.arrayContaining(['ParameterEdited', 'AutomationOff']));
   }));
 
-test('gdf failover takes no edit for a takeover by the standby', () =>
+test('gdf failover does not mistake an edit for a takeover by the standby', () =>
   told('two', async (stage, gdf) => {
     for (const region of stage.regions) await stage.people.turnSwitch(region, 'off');
     await edit(stage, west, [host, separated, naming(west)]);
@@ -176,7 +176,7 @@ test('gdf failover takes no edit for a takeover by the standby', () =>
 test.each([
   ['a host', [host, higher]],
   ['invalid text', [invalid]],
-])('gdf status of a cache shows at once that its parameter holds %s', (_, edits) =>
+])('gdf status for a cache immediately shows that its parameter contains %s', (_, edits) =>
   told('cache', async (stage, gdf) => {
     await edit(stage, west, edits);
     const status = await gdf('gdf status catalog');
@@ -187,7 +187,7 @@ test.each([
   }),
 );
 
-test("an edit of a cache's parameter wakes people while the Region that it names does not answer", () =>
+test("an edit to a cache's parameter opens an incident while the Region that it points to is not responding", () =>
   keepsPromises({ shape: 'cache' }, async (stage) => {
     const before = plainHosts(stage, west);
     stage.network.blackout(east);
@@ -196,13 +196,13 @@ test("an edit of a cache's parameter wakes people while the Region that it names
     expect([plainHosts(stage, west), wokenIn(stage)]).toEqual([before, [west]]);
   }));
 
-test('a false move of a cache to a Region that does not answer is repaired without that Region', () =>
+test('a forged cutover of a cache to an unresponsive Region is repaired without that Region', () =>
   keepsPromises({ shape: 'cache' }, async (stage) => {
     stage.network.blackout(west);
     await isRepaired(stage, east, [host, naming(west)]);
   }));
 
-test('a false acknowledgement that names a silent Region is paged, and moves no client', () =>
+test('a forged acknowledgement for an unresponsive Region is paged and does not move clients', () =>
   keepsPromises({}, async (stage) => {
     const before = stage.see.published(east);
     stage.network.blackout(west);
@@ -216,13 +216,13 @@ test('a false acknowledgement that names a silent Region is paged, and moves no 
     expect(stage.see.published(east)).toEqual(before);
   }));
 
-describe('an edit of a plain parameter is repaired, and restarts nothing', () => {
+describe('an edit to a plain parameter is repaired without a restart', () => {
   test.each<[Shape, boolean, string]>([
     ['two', true, 'primary'],
     ['plain', false, 'reader'],
     ['cache', true, 'port'],
     ['cache-both-ways', false, 'configuration'],
-  ])('%s: people are paged, and woken: %s', (shape, hasServices, member) =>
+  ])('%s: a page is sent, and it opens an incident: %s', (shape, hasServices, member) =>
     keepsPromises({ shape, ecsServices: hasServices || undefined }, async (stage) => {
       const name = `/failover/${stage.datastore}/${member}`;
       const before = plainHosts(stage, west);
@@ -245,7 +245,7 @@ describe('an edit of a plain parameter is repaired, and restarts nothing', () =>
       expect([plainHosts(stage, west).includes(foreign), wokenIn(stage)]).toEqual([false, [west]]);
     }));
 
-  test('a page that SNS refuses is sent later, although the edit is gone', () =>
+  test('a page that SNS rejects is sent later, although the edit is gone', () =>
     keepsPromises({}, async (stage) => {
       const heal = stage.faults.add({ service: 'sns', region: east }, { kind: '500-before' });
       await stage.people.putParameter(east, names.plainParameter('sessions', 'primary'), foreign);
@@ -279,7 +279,7 @@ describe("while ElastiCache's API is down", () => {
     return () => heal();
   };
 
-  test('an edit wakes people and is not passed on, and is repaired once the API answers', () =>
+  test('an edit opens an incident, does not spread, and is repaired once the API responds', () =>
     keepsPromises({}, async (stage) => {
       const [real, heal] = [hostsIn(stage, west), failApi(stage, east)];
       await edit(stage, west, [host, separated, higher]);
@@ -290,7 +290,7 @@ describe("while ElastiCache's API is down", () => {
       expect(hostsIn(stage, west)).toEqual(real);
     }));
 
-  test('the next pass finishes the plain parameters of a true promotion', () =>
+  test('the next pass writes the remaining plain parameters of a real promotion', () =>
     keepsPromises({}, async (stage) => {
       const heal = interrupt(stage, west);
       stage.network.blackout(east);
@@ -303,7 +303,7 @@ describe("while ElastiCache's API is down", () => {
       expect([plainHosts(stage, west), wokenIn(stage)]).toEqual([hostsIn(stage, west), []]);
     }));
 
-  test('a true separation stays, and the next pass finishes its copy', () =>
+  test('a real separation is kept, and the next pass finishes copying it', () =>
     keepsPromises(separable, async (stage) => {
       await separate(stage);
       const heal = interrupt(stage, east);
@@ -318,7 +318,7 @@ describe("while ElastiCache's API is down", () => {
       expect(stage.see.published(east)).toEqual(stage.see.published(west));
     }));
 
-  test('the next pass changes a DNS record that did not follow, without the lost Region', () =>
+  test('the next pass updates a stale DNS record without the failed Region', () =>
     keepsPromises(separable, async (stage) => {
       stage.network.route53('down');
       await separate(stage);

@@ -8,12 +8,12 @@ import { untilPaged, untilPublished } from '../scenarios/moves.ts';
 import { simulateRun } from '../simulation.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 
-/** What the tests of edited parameters share. Each world has an ECS service in each Region, and a pager. */
+/** Shared helpers for the edited-parameter tests. Each world has a pager, and an ECS service in each Region. */
 
 export const [east, west, europe] = ['us-east-1', 'us-west-2', 'eu-central-1'];
 export const foreign = 'cache.stranger.example';
 
-/** Plays a story, and holds it to every promise that must never be broken. */
+/** Runs a story and checks every safety guarantee. */
 export const keepsPromises = async (setting: Partial<Scenario>, play: Scenario['play']): Promise<void> => {
   const { failure, record } = await simulateRun({
     seed: 1,
@@ -59,7 +59,7 @@ export const plainHosts = ({ history, datastore }: Stage, region: string): reado
       )?.detail?.value ?? [],
   );
 
-/** The Regions that have woken people for an edit. */
+/** The Regions that have opened an incident for an edit. */
 export const wokenIn = ({ history }: Stage): readonly unknown[] =>
   history.entries
     .filter(({ kind, name }) => kind === 'notice' && name.endsWith('failover-pager'))
@@ -69,7 +69,7 @@ export const wokenIn = ({ history }: Stage): readonly unknown[] =>
 
 export const separable = { policy: { separation: 'approve', promotion: 60 } } as const;
 
-/** us-east-1 is lost, and people approve that us-west-2 leaves the Global Datastore. */
+/** us-east-1 is lost, and operators approve that us-west-2 leaves the Global Datastore. */
 export const separate = async (stage: Stage): Promise<void> => {
   stage.elasticache.behaviour.failoverWhilePrimaryDark = 'refused';
   stage.network.blackout(east);

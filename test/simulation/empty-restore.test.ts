@@ -21,7 +21,7 @@ const backUpJobs = async (stage: Stage, gdf: Gdf['run']) => {
 };
 
 test.each(['spares', 'sharded-spares', 'lone-node', 'serverless'] as const)(
-  'after an empty restore, the next restore has the new keys and no old one: %s',
+  'after an empty restore, the next restore has the new keys and none of the old ones: %s',
   (shape) =>
     told(shape, async (stage, gdf) => {
       await backUpJobs(stage, gdf);
@@ -73,7 +73,7 @@ test('the first backup of an empty cache is good, even if the list of restores c
     expect((await gdf('gdf backups catalog')).text).toMatch(/catalog-\d+ \* +\S+ \S+ UTC +0 /);
   }));
 
-test('beside a working cache, the offered commands give clients the empty cluster, and the way back needs --accept', () =>
+test('alongside a working cache, the offered commands move clients to the empty cluster, and moving back requires --accept', () =>
   told('spares', async (stage, gdf) => {
     await backUpJobs(stage, gdf);
     const created = await gdf(offered(await gdf(`${empty} --dry-run`), 'To restore it without data'));

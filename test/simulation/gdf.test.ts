@@ -3,7 +3,7 @@ import { simulateRun } from '../simulation.ts';
 import { openGdf } from '../stage/actors/gdf.ts';
 import type { Stage } from '../stage/stage.ts';
 
-/** What a person reads of each command, which is typed after its seconds have passed. */
+/** Returns the output of each command, which is run after its delay in seconds. */
 const typed = async (
   fault: (stage: Stage) => void,
   commands: readonly (readonly [seconds: number, line: string])[],
@@ -27,7 +27,7 @@ const typed = async (
   return seen;
 };
 
-test('gdf neither waits for a lost Region, nor starts a run there', async () => {
+test('gdf neither waits for a failed Region nor starts a run there', async () => {
   const [acknowledge, plan, report, unknown] = await typed(
     ({ network, primary }) => network.blackout(primary),
     [
@@ -44,7 +44,7 @@ test('gdf neither waits for a lost Region, nor starts a run there', async () => 
   expect(unknown?.text).toContain('other was not found, and us-east-1 is not responding');
 });
 
-test('in a cut link, a dry run with an override says that clients can write', async () => {
+test('during a network partition, a dry run with an override reports that clients can write', async () => {
   const [dryRun] = await typed(
     ({ network, primary, preferred }) => network.cut(primary, preferred),
     [[60, 'gdf failover --override TooFewConfirmations --expected-primary us-east-1 --reason x --dry-run']],

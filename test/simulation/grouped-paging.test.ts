@@ -22,7 +22,7 @@ const heal = async (stage: Stage) => {
   await stage.advance(8 * minute);
 };
 
-test('a lost Region is one incident until its last cache is restored, and its return is another', () =>
+test('a Region outage is one incident until its last cache is restored, and its recovery is another', () =>
   told(grouped, async (stage, gdf) => {
     await backUpAll(stage, gdf);
     let lastRestoreAt = 0;
@@ -49,7 +49,7 @@ test('without the level, each cache opens its own incident', () =>
     expect(named(await wakesIn(stage, lose))).toEqual(oneEach);
   }));
 
-test('a Region that is lost again wakes people again, and so does a cache that is dead when it returns', () =>
+test('a second Region outage opens a new incident, as does a cache that is dead when the Region recovers', () =>
   told(grouped, async (stage) => {
     const incidents = await wakesIn(stage, async () => {
       await lose(stage);
@@ -71,14 +71,14 @@ test.each([
   ['S3 is not responding', { ...watch, service: 's3' }, 'timeout-before', ['_caches ALARM']],
   ['the journal cannot record the incident', { ...watch, operation: 'PutItem' }, 'deny', oneEach],
   ['the journal fails altogether', { ...watch, service: 'dynamodb' }, 'deny', ['failover-caches-unwatched']],
-] as const)('people are woken if %s', (_, site, kind, expected) =>
+] as const)('an incident opens if %s', (_, site, kind, expected) =>
   told(grouped, async (stage) => {
     stage.faults.add(site, { kind });
     expect(named(await wakesIn(stage, () => lose(stage, 6)))).toEqual(expected);
   }),
 );
 
-test('an outage whose page was never recorded leaves no incident open that would swallow the next one', () =>
+test('an outage whose page was never recorded does not leave an open incident that would mask the next one', () =>
   told({ ...grouped, shape: 'spares' }, async (stage) => {
     stage.faults.add({ ...publish, nth: 3 }, { kind: 'crash-after' });
     const incidents = await wakesIn(stage, async () => {
@@ -90,7 +90,7 @@ test('an outage whose page was never recorded leaves no incident open that would
     expect(named(incidents)).toEqual(['catalog ALARM', 'catalog ALARM']);
   }));
 
-/** Until it has reported one refusal, `WatchCaches` may publish only to the topic for mail. */
+/** Until it has reported one rejection, `WatchCaches` is allowed to publish only to the email topic. */
 const refuseOnePage = (stage: Stage, region: string) => {
   const restore = stage.withdraw({ ...watch, region }, ({ sid }) => sid === 'PagePeople', {
     Version: '2012-10-17',
@@ -103,7 +103,7 @@ const refuseOnePage = (stage: Stage, region: string) => {
   });
 };
 
-test("if the pager's topic refuses a grouped page, each cache wakes people", () =>
+test('if the pager topic rejects a grouped page, each cache opens its own incident', () =>
   told(grouped, async (stage, gdf) => {
     await backUpAll(stage, gdf);
     refuseOnePage(stage, away);
@@ -114,10 +114,10 @@ test("if the pager's topic refuses a grouped page, each cache wakes people", () 
     expect(named(await wakesIn(stage, heal))).toEqual(['carts OVER', 'catalog OVER', 'legacy OVER']);
   }));
 
-test('people are woken once if MeasureBackups stops, and if it fails for a cache that is not the first', () =>
+test('one incident opens if MeasureBackups stops, or if it fails for a cache other than the first', () =>
   told(grouped, async (stage, gdf) => {
     await backUpAll(stage, gdf);
-    // The first hour has the age of no backup at all.
+    // During the first hour, there is no backup whose age could be measured.
     await stage.advance(70 * minute);
     stage.functions.setSchedule(home, 'MeasureBackups', false);
     const Resource = ['arn:aws:s3:::*/catalog-*', 'arn:aws:s3:::*/carts-*'];
@@ -135,18 +135,20 @@ test('people are woken once if MeasureBackups stops, and if it fails for a cache
 test.each([
   ['grouped', ['AutomationOff']],
   [true, ['AutomationOff', 'NotFollowing', 'StandbyDown']],
-] as const)('with fewerWakes %s, a failover from a dead cache in a pause wakes people for %j', (fewerWakes, expected) =>
-  told({ ...asInitWrites, shape: 'two', fewerWakes }, async (stage, gdf) => {
-    const wokenIn = async (play: () => Promise<void>) =>
-      (await wakesIn(stage, play)).map(({ key }) => key.split('/').at(-1)).sort();
-    await gdf('gdf pause sessions --reason maintenance');
-    stage.caches.kill(home);
-    await stage.advance(6 * minute);
-    const afterFailover = await wokenIn(async () => {
-      await gdf(`gdf failover sessions --override TooFewConfirmations --expected-primary ${home} --reason dead`);
-      await stage.advance(8 * minute);
-    });
-    expect(afterFailover).toEqual(expected);
-    if (fewerWakes === 'grouped') expect(await wokenIn(() => stage.advance(60 * minute))).toContain('NotFollowing');
-  }),
+] as const)(
+  'with fewerWakes %s, a failover from a dead cache while automation is paused opens incidents for %j',
+  (fewerWakes, expected) =>
+    told({ ...asInitWrites, shape: 'two', fewerWakes }, async (stage, gdf) => {
+      const wokenIn = async (play: () => Promise<void>) =>
+        (await wakesIn(stage, play)).map(({ key }) => key.split('/').at(-1)).sort();
+      await gdf('gdf pause sessions --reason maintenance');
+      stage.caches.kill(home);
+      await stage.advance(6 * minute);
+      const afterFailover = await wokenIn(async () => {
+        await gdf(`gdf failover sessions --override TooFewConfirmations --expected-primary ${home} --reason dead`);
+        await stage.advance(8 * minute);
+      });
+      expect(afterFailover).toEqual(expected);
+      if (fewerWakes === 'grouped') expect(await wokenIn(() => stage.advance(60 * minute))).toContain('NotFollowing');
+    }),
 );

@@ -16,7 +16,7 @@ const backUp = async (stage: Stage, gdf: Gdf['run']) => {
   return gdf('gdf backup catalog');
 };
 
-/** The first command of gdf in an answer that has this option. */
+/** The first gdf command in the output that has this option. */
 const offeredIn = ({ text }: { readonly text: string }, option: string): string =>
   text.match(/gdf restore .*/g)?.find((line) => line.includes(option)) ?? `no command with ${option}`;
 
@@ -49,14 +49,16 @@ test.each([
   ['create-failed', 1, /is create-failed/],
   ['empty', 1, /would probably fail too.*is empty.*restore it to a node-based cluster/s],
   ['first-file', 1, /of the backup's 320 keys/],
-] as const)('if AWS answers a restore from S3 with %s, the cache stays unproven', (serverlessFromS3, status, words) =>
-  told('serverless', async (stage, gdf) => {
-    Object.assign(stage.elasticache.behaviour, { serverlessExport: 'several', serverlessFromS3 });
-    await backUp(stage, gdf);
-    expect(await gdf('gdf restore catalog --test')).toMatchObject(saying(status, words));
-    await stage.advance(2 * minuteMs);
-    expect(await gdf('gdf restore catalog --fresh')).toMatchObject(saying(1, /catalog is unproven/));
-  }),
+] as const)(
+  'if AWS responds to a restore from S3 with %s, the cache stays unproven',
+  (serverlessFromS3, status, words) =>
+    told('serverless', async (stage, gdf) => {
+      Object.assign(stage.elasticache.behaviour, { serverlessExport: 'several', serverlessFromS3 });
+      await backUp(stage, gdf);
+      expect(await gdf('gdf restore catalog --test')).toMatchObject(saying(status, words));
+      await stage.advance(2 * minuteMs);
+      expect(await gdf('gdf restore catalog --fresh')).toMatchObject(saying(1, /catalog is unproven/));
+    }),
 );
 
 test('an export in an unknown layout fails clearly, and an unproven cache is restored when its Region is lost', () =>
@@ -72,7 +74,7 @@ test('an export in an unknown layout fails clearly, and an unproven cache is res
     expect(inUse(stage)).toBe(away);
   }));
 
-test('clients get a serverless cache that has loaded nothing only when people accept that, also in an outage', () =>
+test('clients move to a serverless cache that loaded nothing only if an operator accepts that, even in an outage', () =>
   told('serverless', async (stage, gdf) => {
     stage.elasticache.behaviour.serverlessFromS3 = 'empty';
     await backUp(stage, gdf);
@@ -88,7 +90,7 @@ test('clients get a serverless cache that has loaded nothing only when people ac
     expect(inUse(stage)).toBe(away);
   }));
 
-test('a serverless cache without keys of its users is counted as empty, restored, and not proven by the heartbeat', () =>
+test('a serverless cache without application keys counts as empty and is restored, but the heartbeat does not prove it', () =>
   told('serverless', async (stage, gdf) => {
     await backUp(stage, gdf);
     stage.caches.flush(home);
@@ -114,7 +116,7 @@ test('a backup to which the heartbeat could not be written is restored, although
     expect(inUse(stage)).toBe(away);
   }));
 
-test('a serverless cache whose keys expire before any test moves away and home by the commands of the refusal', () =>
+test('a serverless cache whose keys expire before any test can be moved away and back with the commands in the error message', () =>
   told('serverless', async (stage, gdf) => {
     const keepBusy = (region: string) => stage.caches.store(region, 300, { ttlMs: 2 * minuteMs });
     const refusalOf = (region: string) => gdf(`gdf restore catalog --fresh --region ${region}`);
@@ -144,7 +146,7 @@ test('a serverless cache whose keys expire before any test moves away and home b
     expect((await gdf('gdf ready catalog')).text).toMatch(/unproven/i);
   }));
 
-test.each([true, false])('a test passes, and names port 6380 unless that is open: %s', (isReaderPortOpen) =>
+test.each([true, false])('a test passes, and mentions port 6380 unless it is open: %s', (isReaderPortOpen) =>
   told('serverless', async (stage, gdf) => {
     stage.caches.behaviour.isReaderPortOpen = isReaderPortOpen;
     await backUp(stage, gdf);
@@ -153,7 +155,7 @@ test.each([true, false])('a test passes, and names port 6380 unless that is open
   }),
 );
 
-test('a deleted lone node is restored as a replication group with its id, and then treated as one', () =>
+test('a deleted standalone node is restored as a replication group with its id, and then treated as one', () =>
   told('lone-node', async (stage, gdf) => {
     await stage.caches.write(first, 'early');
     await stage.advance(minuteMs);

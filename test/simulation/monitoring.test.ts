@@ -28,7 +28,7 @@ const publishedIn = ({ history }: Stage): readonly string[] =>
       Metrics.flatMap(({ Name, Unit }) => Dimensions.map((set) => [Namespace, Name, set.join(', '), Unit].join(' | '))),
     );
 
-test('the functions publish the metrics of the manual, with its namespace, dimensions and units', () =>
+test('the functions publish the documented metrics, with the documented namespace, dimensions and units', () =>
   inWorld({ shape: 'backups', profile: 'economy' }, async (stage) => {
     await stage.alarms.force(stage.preferred, names.primaryDownAlarm(stage.datastore), 'ALARM');
     await stage.people.start(stage.preferred, { mode: 'none that exists' });
@@ -102,7 +102,7 @@ test('values that show the outage two minutes late confirm it', () =>
     await untilPublished(stage, stage.preferred, second);
   }));
 
-test('a forced state confirms nothing', () =>
+test('a forced alarm state is not a confirmation', () =>
   inWorld({ profile: 'economy' }, async (stage) => {
     const { force } = await dependOnAlarm(stage, 'ignore');
     losePrimary(stage);
@@ -115,7 +115,7 @@ test('a forced state confirms nothing', () =>
 test.each([
   ['missing data', []],
   ['one old value', [1]],
-])('an alarm that fires on %s confirms nothing', (_, values) =>
+])('an alarm that fires on %s is not a confirmation', (_, values) =>
   inWorld({ profile: 'economy' }, async (stage) => {
     const { send, state } = await dependOnAlarm(stage, 'breaching');
     await send(values);

@@ -6,7 +6,7 @@ import type { SimulatedWorld } from './world.ts';
 
 const away = 'us-west-2';
 
-/** What CloudWatch has sent to the pager about `caches-unwatched`, as `<Region> <state>`. */
+/** The messages that CloudWatch has sent to the pager about `caches-unwatched`, as `<Region> <state>`. */
 const pagesOf = ({ history }: SimulatedWorld): readonly string[] =>
   history.entries
     .filter(({ kind, name }) => kind === 'notice' && name === namesIn(unnamedDeployment).pagerTopic)
@@ -20,7 +20,7 @@ const setWatching = ({ services: { schedules } }: SimulatedWorld, enabled: boole
     if (spec.region === away && spec.everyMs === 60_000) schedules.add({ ...spec, enabled });
 };
 
-test('caches-unwatched waits for the first check, pages when the checks stop, and is OK when they go on', () =>
+test('caches-unwatched waits for the first check, pages when the checks stop, and returns to OK when they resume', () =>
   withOnlyBackups(async (world, pass) => {
     // CloudFormation may create the alarm long before the schedule.
     world.services.cloudwatch.start();

@@ -21,7 +21,7 @@ const config = defineConfig({
 });
 
 /**
- * Plays a new deployment that has the cache `catalog` and no datastore, from 08:00 UTC on. A scenario cannot, because
+ * Simulates a new deployment that has the cache `catalog` and no datastore, from 08:00 UTC on. A scenario cannot, because
  * its stage acts on a datastore. Nothing runs before `world.start()`.
  */
 export const withOnlyBackups = async (

@@ -8,7 +8,7 @@ import { away, home, saying, told } from './with-gdf.ts';
 
 const seven = { ...asInitWrites, shape: 'seven', profile: 'economy' } as const;
 
-/** What the details must say if a row has this cell. */
+/** The text that the details must contain if a row has this cell. */
 const claims: Readonly<Record<'status' | 'ready', readonly (readonly [cell: RegExp, details: RegExp])[]>> = {
   status: [
     [/^accepted$/, /^\S+ +(Clients (can|could) write|The cache accept)(?!.* cannot reach)/],
@@ -126,7 +126,7 @@ test(
   5 * minuteMs,
 );
 
-test('the copy of a datastore claims nothing about writes', () =>
+test('the copy of a datastore does not report anything about writes', () =>
   told('sharded-backups', async (stage, gdf) => {
     await expectTrueRows(stage, gdf);
     expect((await gdf('gdf status')).text).toMatch(/^archive +see sessions +- /m);

@@ -15,8 +15,8 @@ import type { Services } from '../../sandbox/world/services.ts';
 import { type Layout, secretName } from './assembly/shapes.ts';
 
 /**
- * Creates what users have before they deploy: caches and their passwords, the hosted zone, and the application's own
- * services and alarms.
+ * Creates the resources that users have before they deploy: caches and their passwords, the hosted zone, and the
+ * application's own services and alarms.
  */
 export const populate = async (
   services: Services,

@@ -3,7 +3,7 @@ import { backUpAll } from '../stage/nights.ts';
 import { afterNextStart, caches, loseHome, offered, outcomesOf, regionsInUse, restoresIn } from './several-caches.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
-test('gdf restore --all restores each cache of a lost Region once, also after Ctrl-C', () =>
+test('gdf restore --all restores each cache of a failed Region once, even after Ctrl-C', () =>
   told('caches', async (stage, gdf) => {
     await backUpAll(stage, gdf);
     expect(await gdf('gdf restore --all --json')).toMatchObject({ status: 0, result: '[]' });
@@ -33,7 +33,7 @@ test('gdf restore --all restores each cache of a lost Region once, also after Ct
     expect(restoresIn(stage)).toHaveLength(3);
   }));
 
-test('a mistake in a command for several caches gets one line, and starts nothing', () =>
+test('a mistake in a multi-cache command prints one line and does not start anything', () =>
   told('caches', async (stage, gdf) => {
     const mistakes = {
       '--dry-run': 'specify --all or a cache',

@@ -7,7 +7,7 @@ import { away, home, saying, told } from './with-gdf.ts';
 
 const starts = { operation: 'StartExecution', from: 'outside' } as const;
 
-test('all caches get the backups that were shown, within 45 s of the slowest restore, and go home only once', () =>
+test('all caches get the backups that were shown, within 45 s of the slowest restore, and fail back only once', () =>
   told('caches', async (stage, gdf) => {
     await backUpAll(stage, gdf);
     expect(await gdf('gdf restore --all --test')).toMatchObject(saying(0, /passed for 3 of 3/));
@@ -36,7 +36,7 @@ test('all caches get the backups that were shown, within 45 s of the slowest res
     expect(await gdf(goHome)).toMatchObject(saying(0, /(already there.*){3}Nothing was started/s));
   }));
 
-test('behind a network partition no cache is restored, until people choose that in two steps', () =>
+test('during a network partition, caches are restored only if an operator chooses that in two steps', () =>
   told('caches', async (stage, gdf) => {
     await backUpAll(stage, gdf);
     stage.network.cut(home, away);
@@ -57,7 +57,7 @@ test('behind a network partition no cache is restored, until people choose that 
     );
   }));
 
-test('a failed dry run and a failed start stop no other cache, and the same command finishes', () =>
+test('a failed dry run and a failed start do not stop other caches, and repeating the command finishes the job', () =>
   told('caches', async (stage, gdf) => {
     await backUpAll(stage, gdf);
     await loseHome(stage);
@@ -83,7 +83,7 @@ test('--all restores a dead cache at home, but neither a full nor a deleted one'
     );
   }));
 
-test('a run with --keep-clients is no restore to follow, and --all --existing moves the rest', () =>
+test('gdf does not follow a run with --keep-clients as a restore, and --all --existing moves the rest', () =>
   told('caches', async (stage, gdf) => {
     await backUpAll(stage, gdf);
     await loseHome(stage);
@@ -95,7 +95,7 @@ test('a run with --keep-clients is no restore to follow, and --all --existing mo
     expect(regionsInUse(stage)).toEqual([away, away, away]);
   }));
 
-test('after Ctrl-C, a move leaves it to people to give clients the earlier backup, and an unproven cache stays', () =>
+test('after Ctrl-C, a move lets the operator decide whether clients get the earlier backup, and an unproven cache is not moved', () =>
   told('caches', async (stage, gdf) => {
     await backUpAll(stage, gdf);
     const interrupted = await gdf(`gdf restore --all --fresh --region ${away}`, afterNextStart(stage));
@@ -123,7 +123,7 @@ test('a single restore offers its own command after --dry-run, but not before it
     expect((await gdf('gdf restore catalog')).text).not.toContain('To restore it');
   }));
 
-test('gdf evacuate names the restarts, and prints one command for the caches without running it', () =>
+test('gdf evacuate lists the restarts, and prints one command for the caches without running it', () =>
   told({ shape: 'seven', ecsServices: true }, async (stage, gdf) => {
     expect(await gdf('gdf restore catalog accounts')).toMatchObject(saying(2, /^accounts is a datastore/));
     const plan = await gdf(`gdf evacuate ${home} --dry-run`);
@@ -153,7 +153,7 @@ test('a cache that was restored while gdf did not run still gets the steps that 
     expect(await gdf('gdf restore --all')).toMatchObject(saying(0, /reachesOthers.*Restart your app.*Terraform/s));
   }));
 
-test('a cache that was restored while gdf did not run is not called done without its missing keys', () =>
+test('a cache that was restored while gdf was not running is not reported as done without mentioning its missing keys', () =>
   told('caches', async (stage, gdf) => {
     Object.assign(stage.elasticache.behaviour, { serverlessExport: 'several', serverlessFromS3: 'first-file' });
     await backUpAll(stage, gdf);
@@ -175,7 +175,7 @@ test('a check that began before a restore ended does not make the cache look dow
     expect(stage.see.incident(away).outage?.downSince).toBeUndefined();
   }));
 
-test('the result repeats no advice for a skipped cache, because that may be hours old', () =>
+test('the result does not repeat advice for a skipped cache, because it may be hours old', () =>
   told('caches', async (stage, gdf) => {
     await backUpAll(stage, gdf);
     await loseHome(stage);

@@ -24,7 +24,7 @@ const logs = [
 const lastOrder = ({ history }: Stage) =>
   history.entries.findLast(({ name }) => name === 'elasticache:CreateReplicationGroup')?.detail?.input;
 
-test('a cache takes its tags along, gets its log delivery back at home, and a refused tag stops no restore', () =>
+test('a cache keeps its tags and regains its log delivery in the home Region, and a rejected tag does not stop a restore', () =>
   told('cache-both-ways', async (stage, gdf) => {
     const tags = { team: 'shop', 'aws:cloudformation:stack-name': 'shop' };
     stage.elasticache.changeReplicationGroup(stage.caches.clusterIn(home), { tags, logs });
@@ -39,7 +39,7 @@ test('a cache takes its tags along, gets its log delivery back at home, and a re
     expect(lastOrder(stage)).toMatchObject({ LogDeliveryConfigurations: logs });
   }));
 
-test('a move has the writes that a replica lacks, even if a backup of that replica shares its minute', () =>
+test('a move includes the writes that a replica is missing, even if that replica was backed up in the same minute', () =>
   told('cache', async (stage, gdf) => {
     await stage.advance(5 * minuteMs - (stage.now() % minuteMs));
     stage.caches.nemesis.freeze({ ...stage.caches.clusterIn(home), nodes: 'replica' });
@@ -55,12 +55,12 @@ test.each([
   ['an older release', { cluster: false, replicas: 1 }, undefined, true],
   ['cluster mode', { cluster: true, replicas: 1 }, true, true],
   ['no replicas', { cluster: true, replicas: 0 }, undefined, false],
-])('gdf warns if a snapshot may be of replicas: %s', (_, source, fromPrimary, isWarned) => {
+])('gdf warns if a snapshot may have been taken from replicas: %s', (_, source, fromPrimary, isWarned) => {
   const state = { backup: { source, fromPrimary }, manifest: { dataFrom: '2026-12-22T03:00:00.000Z' } };
   expect(lagWarning(state as never) !== undefined).toBe(isWarned);
 });
 
-test('gdf backup has the writes from before it, even if another backup shares its minute', () =>
+test('gdf backup includes all earlier writes, even if another backup ran in the same minute', () =>
   told('cache', async (stage, gdf) => {
     await stage.advance(5 * minuteMs - (stage.now() % minuteMs));
     await stage.people.start(home, { datastore: undefined, cache: 'catalog' }, { workflow: 'backup' });

@@ -4,7 +4,10 @@ import { minute, untilPaged } from '../scenarios/moves.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
 import { play } from './run.ts';
 
-/** What happens from two minutes after a full five minutes on, when every periodic check has read the secret. */
+/**
+ * Returns the history from two minutes after a five-minute boundary, by which time every periodic check has read the
+ * secret.
+ */
 const entriesOf = async (shape: Shape, act: (stage: Stage) => Promise<void>): Promise<readonly Entry[]> => {
   let entries: readonly Entry[] = [];
   const story = async (stage: Stage) => {
@@ -29,7 +32,7 @@ test.each([
   ['secret', { username: 'failover' }, 4],
   ['cache', {}, 2],
 ] as const)(
-  'in the shape %s, a rotation fails no check, and each function reads the secret once',
+  'in the shape %s, a rotation does not fail any check, and each function reads the secret once',
   async (shape, user, functions) => {
     const entries = await entriesOf(shape, async ({ advance, caches, people, regions }) => {
       caches.rotate('the-password-after-the-rotation');
@@ -41,7 +44,7 @@ test.each([
   },
 );
 
-test('a password that the caches refuse fails the next check, and people are paged within three minutes', async () => {
+test('a password that the caches refuse fails the next check, and operators are paged within three minutes', async () => {
   const entries = await entriesOf('secret', async (stage) => {
     stage.caches.rotate('a-password-that-no-secret-has');
     await untilPaged(stage, 'WRONGPASS', 3 * minute);

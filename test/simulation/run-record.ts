@@ -15,7 +15,7 @@ export interface Disturbances {
   readonly flapping?: string;
   /** Cache processes of a member Region that are killed, and restart without data. */
   readonly restart?: { readonly member: 'primary' | 'preferred'; readonly nodes: 'primary' | 'replica' | 'all' };
-  /** Something that a person does by hand (`acts-of-people.ts`). */
+  /** A manual operator action (`acts-of-people.ts`). */
   readonly person?: string;
 }
 
@@ -51,15 +51,14 @@ export interface SimulationOptions {
    * parsing of the SDK and the front, which saves time. Handlers, adapters, commands, authorisation, services, faults,
    * latencies and history stay the same.
    *
-   * Only a call with a plain answer bypasses the SDK. A call that is refused, fails, breaks off or is never answered
+   * Only a call with a plain answer bypasses the SDK. A call that is rejected, fails, breaks off or is never answered
    * goes through the SDK, as bytes or as the transport's error, with the SDK's own retries. A test checks that the
-   * history is the same either way, entry by entry.
-   * @default all functions
+   * history is the same either way, entry by entry. @default all functions
    */
   readonly bypassesSdk?: (handler: string) => boolean;
-  /** The same as `bypassesSdk`, for programs that use this name. */
+  /** An alias of `bypassesSdk`, for programs that use this name. */
   readonly below?: (handler: string) => boolean;
-  /** Other code for the functions of a Region, as during an upgrade of one Region after the other. */
+  /** Alternative code for a Region's functions, as in a Region-by-Region upgrade. */
   readonly codeIn?: FleetPorts['codeIn'];
   /** How long the world may take to converge after healing, in milliseconds of virtual time. @default 20 minutes */
   readonly patienceMs?: number;
@@ -67,7 +66,7 @@ export interface SimulationOptions {
 
 /** The true state of the world at the end, whatever our functions or the injected faults showed. */
 export interface Final {
-  /** The Region whose cluster takes writes. */
+  /** The Region whose cluster accepts writes. */
   readonly writer: string | undefined;
   readonly group: Group | undefined;
   readonly published: Readonly<Record<string, PublishedEndpoint | undefined>>;
@@ -87,12 +86,9 @@ export interface SimulationRun {
   /** The same as `record.entries`. */
   readonly history: readonly Entry[];
   readonly final: Final;
-  /**
-   * When the real primary, parameters, DNS record and journals began to agree for good. Undefined if that never
-   * happened.
-   */
+  /** When the real primary, parameters, DNS record and journals finally converged. Undefined if they never did. */
   readonly convergedAt?: number | undefined;
-  /** What still differs at the end; empty once converged. */
+  /** The differences that remain at the end. Empty once converged. */
   readonly differences: readonly string[];
   /** How many writes of applications were acknowledged, and how many of them the current primary lacks. */
   readonly writes: { readonly acknowledged: number; readonly lost: number };
@@ -101,6 +97,6 @@ export interface SimulationRun {
    * run proves nothing about it.
    */
   readonly met: ReadonlyMap<Fault, number>;
-  /** Why the scenario itself could not be played to its end. */
+  /** Why the scenario itself could not be run to its end. */
   readonly failure?: Error | undefined;
 }

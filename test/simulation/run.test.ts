@@ -45,10 +45,10 @@ test('the checkers know the true state: a promotion of a healthy primary is fals
   ]);
 });
 
-test('a scenario that waits in vain names the condition, and real time and randomness are restored', async () => {
+test('a scenario that times out reports the condition, and real time and randomness are restored', async () => {
   const before = [Date, setTimeout, Math.random];
   const play = (stage: Stage) => stage.until('pigs fly', () => false, { within: 60_000 });
   const run = await simulateRun({ seed: 1, scenario: { name: 'in-vain', about: 'Waits.', play } });
-  expect(String(run.failure)).toBe('InVain: waited 60000 ms in vain for: pigs fly');
+  expect(String(run.failure)).toBe('WaitTimeout: timed out after 60000 ms waiting for: pigs fly');
   expect([Date, setTimeout, Math.random]).toEqual(before);
 });

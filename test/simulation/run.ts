@@ -22,7 +22,7 @@ const everybody = (): boolean => true;
 /** Whether a handler is scheduled every minute. These handlers make nine tenths of all calls. */
 export const ticks = (handler: string): boolean => handler === 'Probe' || handler === 'Reconcile';
 
-/** Plays one run from its seed. Failures in the simulated world never reject: they are part of the result. */
+/** Simulates one run from its seed. Failures in the simulated world never reject: they are part of the result. */
 export const play = async (options: SimulationOptions): Promise<SimulationRun> => {
   const { seed, scenario, swarm = {}, lasting = [], below = everybody, bypassesSdk = below, codeIn } = options;
   const { patienceMs = (scenario.expect?.converges === false ? 1 : 20) * MINUTE_MS } = options;

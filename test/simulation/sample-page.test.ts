@@ -29,7 +29,7 @@ beforeAll(async () => {
   if (failure) throw failure;
 });
 
-/** One more call to AWS anywhere shifts the simulation's seconds and ids, and the sample would still be true. */
+/** One more AWS call anywhere shifts the simulation's times and ids without making the sample wrong. */
 const withoutChance = (page: string): string =>
   page
     .replace(/(--task-token '|"request":")[^'"]+/g, '$1…')

@@ -3,7 +3,7 @@ import { minuteMs } from '../../functions/shared/time.ts';
 import { failingTask } from '../../sandbox/aws/services/ecs/model.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
-test('gdf says that a move is over only when the services follow, and the report outlasts the failback', () =>
+test('gdf reports a cutover as complete only when the services have the new endpoint, and the report survives the failback', () =>
   told({ ecsServices: true }, async ({ advance, ecs }, gdf) => {
     const sentencesOf = async (options = '') =>
       JSON.parse((await gdf(`gdf report sessions --json${options}`)).result).verdict.sentences.join('\n');
@@ -30,7 +30,7 @@ test('gdf says that a move is over only when the services follow, and the report
     expect(await sentencesOf()).toMatch(/us-west-2 is restarting/);
   }));
 
-test('a game day begins only with services that would follow, waits for them, and goes home if one is stuck', () =>
+test('a game day starts only if the services would pick up the endpoint, waits for them, and fails back if one is stuck', () =>
   told({ shape: 'game-days', ecsServices: true }, async ({ advance, ecs }, gdf) => {
     ecs.change(ecs.web(home), { controller: 'CODE_DEPLOY' });
     await advance(2 * minuteMs);
@@ -65,7 +65,7 @@ test('the services of a cache are restarted when a restore moves its clients', (
     expect((await gdf('gdf report catalog --json')).result).toContain('Restart of the ECS services');
   }));
 
-test('the report of a restore has the whole outage, also after the journal has forgotten it', () =>
+test("a restore's report covers the whole outage, even after the journal has dropped it", () =>
   told({ shape: 'spares', ecsServices: true }, async ({ advance, network }, gdf) => {
     await advance(10 * minuteMs);
     network.blackout(home);
@@ -78,7 +78,7 @@ test('the report of a restore has the whole outage, also after the journal has f
     expect(stages.at(-1).what).toBe('Restarting the ECS services');
   }));
 
-test('gdf status shows what became of a service after it had followed', () =>
+test('gdf status shows later changes to a service that had picked up the new endpoint', () =>
   told({ ecsServices: true }, async ({ advance, ecs, see }, gdf) => {
     const status = async (minutes: number) => {
       await advance(minutes * minuteMs);

@@ -6,7 +6,7 @@ import { away, home } from './with-gdf.ts';
 /** The caches of the shape `caches`. */
 export const caches = ['catalog', 'legacy', 'carts'] as const;
 
-/** Returns once the outage is noted. */
+/** Returns once the outage has been recorded. */
 export const loseHome = async (stage: Stage): Promise<void> => {
   stage.network.blackout(home);
   await stage.advance(3 * minuteMs);
@@ -18,7 +18,7 @@ export const regionsInUse = (stage: Stage) => caches.map((name) => stage.of(name
 export const outcomesOf = ({ result }: Ran): Record<string, string> =>
   Object.fromEntries(JSON.parse(result).map(({ cache, outcome }: Record<string, string>) => [cache, outcome]));
 
-/** The executions of `restore` that are no dry runs. */
+/** The `restore` executions that are not dry runs. */
 export const restoresIn = (stage: Stage) =>
   stage.see.executions().filter(({ arn }) => arn.includes(':restore:') && !arn.endsWith('-dry'));
 

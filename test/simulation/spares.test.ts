@@ -11,7 +11,7 @@ const [first, spare] = [
   { region: home, id: 'catalog-use1-b' },
 ];
 
-/** The clusters to which the two parameters and the DNS record lead. */
+/** The clusters that the two parameters and the DNS record point to. */
 const ledTo = ({ see }: Stage): readonly (string | undefined)[] => {
   const published = [home, away].map((region) => see.published(region));
   const hosts = [...published.map((each) => each?.primary ?? each?.configuration), see.record()];
@@ -56,7 +56,7 @@ test.each(['spares', 'sharded-spares'] as const)(
     }),
 );
 
-test('a rollback stands beside the live cluster, puts its later backups in doubt, and can be undone', () =>
+test('a rollback is created alongside the active cluster, makes the later backups suspect, and can be undone', () =>
   told('spares', async (stage, gdf) => {
     const good = await backUp(stage, gdf);
     stage.caches.store(home, 500, { prefix: 'bad' });
@@ -89,7 +89,7 @@ test('a cache gets larger nodes in its Region with one command, and no page says
     expect(pages.join()).not.toMatch(/not moved|delete-replication-group/);
   }));
 
-test('a secret that the cache refused is named before a restore at home would take its password', () =>
+test('a secret that the cache rejected is reported before a restore in the home Region would use its password', () =>
   told('spares', async (stage, gdf) => {
     stage.people.putSecret(home, 'a-password-that-is-too-old');
     await stage.advance(11 * minuteMs);
@@ -108,7 +108,7 @@ test('if both parameters are deleted, clients stay with the spare', () =>
     expect(ledTo(stage)).toEqual([spare.id]);
   }));
 
-test('a deployment that removes the spare in use sends no client back, and says what to put back', async () => {
+test('a deployment that removes the active spare does not send clients back, and reports what to restore', async () => {
   const withoutSpares = ({ inWorld }: Code): Code => ({
     inWorld: (world) => {
       const config = JSON.parse(

@@ -45,7 +45,7 @@ const atATerminal = async (
   }
 };
 
-test('on a good day, each command fits 80 columns and ends with its verdict', () =>
+test('when everything is healthy, each command fits 80 columns and ends with its verdict', () =>
   atATerminal({ shape: 'backups' }, async (type) => {
     await type('gdf status', /^catalog: A restore would not work\. For details: \S+ ready catalog$/);
     await type('gdf ready', /^The exit status is 0 only because it ignores backed-up caches\./);
@@ -78,7 +78,7 @@ test('in an outage, each command fits 80 columns and ends with its verdict', () 
     await type('gdf history', /^Latest.*: failover of sessions .*: lossy\.$/);
   }));
 
-test('gdf trial --yes approves although its first read of the request fails, and names the true deadline', () =>
+test('gdf trial --yes approves although its first read of the request fails, and shows the real deadline', () =>
   atATerminal({ shape: 'default', gameDays: true }, async (type, stage) => {
     // After its first step, the trial reads the journal only for the request.
     const reads = { service: 'dynamodb', region: 'us-west-2', from: 'outside', times: 5 } as const;

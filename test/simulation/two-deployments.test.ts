@@ -18,7 +18,7 @@ const pagesOn = ({ world }: Account, topic: string): readonly string[] =>
     .filter(({ kind, name }) => kind === 'page' && name === topic)
     .map(({ detail }) => `${detail?.subject}\n${detail?.message}`);
 
-/** Types the command of the request for approval that a topic has got, and waits until clients can write. */
+/** Runs the command from the approval request that a topic received, and waits until clients can write. */
 const approve = async (account: Account, { stage }: Team, topic: string): Promise<void> => {
   const asked = () => pagesOn(account, topic).find((page) => page.startsWith('APPROVE?'));
   await stage.until('the request', () => asked() !== undefined, { within: 5 * minuteMs });
@@ -51,7 +51,7 @@ test('a lost Region fails both deployments over, each on its own approval, and e
     await mustSay(staging.stage, 'gdf report --json', { status: 0, words: /bob/ });
   }));
 
-test('a pause of one deployment holds only that one', () =>
+test('pausing one deployment does not affect the other', () =>
   withTwoDeployments(async (account) => {
     await mustSay(account.staging.stage, 'gdf pause sessions-staging --reason test', { status: 0, words: /off/ });
     account.world.network.blackout(home);
@@ -97,7 +97,7 @@ test("one deployment's operator and approver are denied on the other", () =>
     expect(allowedTo(staging)).toEqual(actsOn('staging-failover', 'sessions-staging'));
   }));
 
-// The sandbox deletes no stack. So the test disables one deployment, and shows that the other uses nothing of it.
+// The sandbox cannot delete stacks, so the test disables one deployment and shows that the other does not depend on it.
 test.each([
   ['production', 'staging', 'staging-failover'],
   ['staging', 'production', 'failover'],
@@ -125,7 +125,7 @@ test.each([
   }),
 );
 
-test('a second deployment of a Global Datastore is refused before it has a role or a function', async () => {
+test('a second deployment of a Global Datastore is rejected before it has a role or a function', async () => {
   const renamed = Object.values(productionConfig.datastores).map((each) => ['other', { ...each, dns: 'none' }]);
   const second: Config = { ...productionConfig, name: 'second', datastores: Object.fromEntries(renamed) };
   const directory = await synthesise(second);

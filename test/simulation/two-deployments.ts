@@ -28,7 +28,7 @@ export interface Account {
   readonly staging: Team;
 }
 
-/** Plays one account with the deployment without a name and `staging`, in the same Regions. Both have settled. */
+/** Simulates one account with the unnamed deployment and `staging` in the same Regions. Both have settled. */
 export const withTwoDeployments = async (play: (account: Account) => Promise<void>): Promise<void> => {
   const handlers = await simulatedHandlers();
   const directories = [await synthesise(configs[0]), await synthesise(configs[1])];

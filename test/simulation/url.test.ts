@@ -23,7 +23,10 @@ const publishedAddresses = ({ see }: Stage, region: string) => {
   return [`${tls ? 'rediss' : 'redis'}://${primary}:${port}`, `${primary}:${port}`];
 };
 
-/** Leaves a Region as 0.5.0 does, with the user's own parameters, if any. Returns where the history stands then. */
+/**
+ * Puts a Region in the state that 0.5.0 leaves, with the user's own parameters, if any. Returns the current position in
+ * the history.
+ */
 const asBeforeUpgrade = async (stage: Stage, own: readonly string[] = [], type = 'String'): Promise<number> => {
   for (const member of addressMembers) {
     await stage.people.putParameter(west, nameOf(stage, member), undefined);
@@ -32,7 +35,9 @@ const asBeforeUpgrade = async (stage: Stage, own: readonly string[] = [], type =
   return stage.history.entries.length;
 };
 
-/** Nobody is paged, no service is restarted, and gdf says what it said before, in each minute after `upgrade`. */
+/**
+ * Checks, every minute after `upgrade`, that nothing is paged, no service is restarted, and gdf's output is unchanged.
+ */
 const staysQuiet = async (stage: Stage, upgrade: () => Promise<number>): Promise<number> => {
   const gdf = openGdf(stage);
   const state = async () => [
@@ -61,7 +66,7 @@ const withAndWithoutServices: [Shape, true | undefined][] = [
 
 describe.each(withAndWithoutServices)('%s, with services: %s', (shape, ecsServices) => {
   test.each([[[]], [['redis://a.example:6379/2', 'redis://b.example:6379/2']]])(
-    'the upgrade writes only url and address, and pages nobody, if the user had %j there',
+    'the upgrade writes only url and address, and does not page, if the user had %j there',
     (own) =>
       keepsPromises({ shape, ecsServices }, async (stage) => {
         const from = await staysQuiet(stage, () => asBeforeUpgrade(stage, own));
@@ -70,13 +75,13 @@ describe.each(withAndWithoutServices)('%s, with services: %s', (shape, ecsServic
       }),
   );
 
-  test("a user's SecureStrings stay, and page nobody", () =>
+  test("a user's SecureStrings are kept and do not cause a page", () =>
     keepsPromises({ shape, ecsServices }, async (stage) => {
       const from = await staysQuiet(stage, () => asBeforeUpgrade(stage, ['own'], 'SecureString'));
       expect(writes(stage, west, from)).toEqual([]);
     }));
 
-  test('an upgrade that Parameter Store throttles for minutes pages nobody', () =>
+  test('an upgrade that Parameter Store throttles for minutes does not page', () =>
     keepsPromises({ shape, ecsServices }, async (stage) => {
       const call = { service: 'ssm', operation: 'PutParameter', callers: 'functions' } as const;
       const heal = stage.faults.add(call, { kind: 'throttle' });
@@ -128,7 +133,7 @@ test("a service that reads a user's SecureString named url does not follow a mov
     expect(JSON.stringify(stage.see.pages(west))).toContain('HostNotRead');
   }));
 
-test('while automation is off, the upgrade writes nothing and pages nobody', () =>
+test('while automation is off, the upgrade writes nothing and does not page', () =>
   keepsPromises({}, async (stage) => {
     await stage.people.turnSwitch(west, 'off');
     await stage.advance(3 * minuteMs);

@@ -2,7 +2,7 @@ import type { Clock } from '../../sandbox/clock.ts';
 import { VirtualTimers } from './virtual-timers.ts';
 
 /**
- * How often the queue of microtasks must run empty before the current work counts as done: work may put a part off to
+ * How many times the microtask queue must drain before the current work counts as done, because work may be deferred to
  * the next tick. The event loop itself need not turn, because nothing in a run waits for sockets, files or threads.
  */
 const QUIET_TICKS = 2;
@@ -18,8 +18,8 @@ const realImmediate = globalThis.setImmediate;
 export interface VirtualTime {
   readonly clock: Clock;
   /**
-   * Resolves when the current work is done and before the next timer fires. Several callers continue in the order of
-   * their keys. So the order of events at one instant does not depend on how warm an SDK client is.
+   * Resolves when the current work is done and before the next timer fires. Multiple callers resume in key order, so
+   * the order of simultaneous events does not depend on how warm an SDK client is.
    */
   readonly quiet: (key: () => string) => Promise<void>;
   /**

@@ -1,6 +1,6 @@
 import TinyQueue from 'tinyqueue';
 
-/** What `setTimeout` returns, with those members of Node's timers that are used. */
+/** The return value of `setTimeout`, with only the members of Node's timers that are used. */
 export class Timer {
   due: number;
   order: number;

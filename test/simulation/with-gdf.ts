@@ -8,7 +8,7 @@ import type { FleetPorts } from './functions/fleet.ts';
 export const home = 'us-east-1';
 export const away = 'us-west-2';
 
-/** Plays a story in which people have gdf at hand. */
+/** Runs a story in which operators can use gdf. */
 export const told = async (
   setting: Shape | Omit<Scenario, 'name' | 'about' | 'play'>,
   story: (stage: Stage, gdf: Gdf['run']) => Promise<void>,

@@ -78,9 +78,9 @@ export interface SimulatedWorld {
   /** The clock error of a Region's functions, in milliseconds. */
   readonly skews: Map<string, number>;
   readonly stacks: readonly DeployedStack[];
-  /** The password of each datastore's caches, by datastore. No password may ever appear where people can read it. */
+  /** The password of each datastore's caches, by datastore. No password may ever appear where anyone can read it. */
   readonly passwords: Map<string, string>;
-  /** Each page that a function tried to send, as data. The history has the text that SNS took. */
+  /** Each page that a function tried to send, as data. The history has the text that SNS accepted. */
   readonly pages: readonly Page[];
   /** Starts alarms and schedules. */
   readonly start: () => void;
@@ -221,7 +221,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
   };
 };
 
-/** Regions of which the configuration says, for every cache, that no path leads to the other Regions. */
+/** The Regions that, for every cache, are configured without a network path to the other Regions. */
 const isolatedRegions = ({ regions, datastores, backups = {} }: Config): readonly string[] =>
   regions.filter((region) =>
     [...Object.values(datastores), ...Object.values(backups)].every(({ network }) => !network[region]?.reachesOthers),

@@ -8,8 +8,8 @@ import type { SimulatedWorld } from '../simulation/world.ts';
 import { publishedIn, subjectIn } from './subject.ts';
 
 /**
- * A cluster, or a Region for its cluster. If a Region has two, it stands for the one that it last gave to clients. Once
- * they have left the Region and that cluster is gone, it stands for the one that remains.
+ * A cluster, or a Region as shorthand for its cluster. If a Region has two, it means the one that the Region last
+ * published. Once clients have left the Region and that cluster is deleted, it means the remaining one.
  */
 export type Site = string | ClusterRef;
 
@@ -23,7 +23,7 @@ export interface Clusters {
   readonly withHost: (host: string | undefined) => ClusterRef | undefined;
 }
 
-/** Scenarios ask for views in each look, and the history is read only once. */
+/** Scenarios request views on every poll, so the history is read only once. */
 const known = new WeakMap<History, Map<string, Clusters>>();
 
 export const clustersIn = (world: SimulatedWorld, name: string): Clusters => {
@@ -40,7 +40,7 @@ const followClusters = (world: SimulatedWorld, name: string): Clusters => {
     const { configuration, primary } = endpointNames({ ...cluster, ...layout, tls: access?.tls ?? false });
     return configuration ?? primary ?? '';
   };
-  // A replication group may take the id of a lone node, and has another host.
+  // A replication group may reuse a standalone node's id, but has a different host.
   const hostsOf = (cluster: ClusterRef): readonly [first: string, ofGroup: string] => [
     hostWith(cluster, layoutAt(world.config, cluster, world.layout)),
     hostWith(cluster, world.layout),
@@ -67,7 +67,7 @@ const followClusters = (world: SimulatedWorld, name: string): Clusters => {
   return { all, at, withHost, hostOf: (site) => hostOf(at(site)) };
 };
 
-/** The clusters that the parameter of a Region has named so far, oldest first. */
+/** The clusters that a Region's parameter has pointed to so far, oldest first. */
 const publicationsIn = (history: History, cache: string, withHost: Clusters['withHost']) => {
   const published = new Map<string, readonly ClusterRef[]>();
   const parameter = names.endpointParameter(cache);

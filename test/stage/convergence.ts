@@ -29,7 +29,7 @@ export const finalOf = (world: SimulatedWorld, datastore: string): Final => {
   };
 };
 
-/** What has not converged in any datastore or cache, and the executions that still run. */
+/** Lists the remaining differences in all datastores and caches, and the executions that are still running. */
 export const differencesOf = (world: SimulatedWorld): readonly string[] => [
   ...withClients(world.config).flatMap((name) => differencesIn(viewOf(world, name, primaryOf(world, name)))),
   ...unfinished(world),

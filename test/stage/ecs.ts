@@ -10,13 +10,13 @@ import type { SimulatedWorld } from '../simulation/world.ts';
 export interface StageEcs extends Ecs {
   /** The service that the configuration lists in a Region. */
   readonly web: (region: string) => ServiceRef;
-  /** The hosts of this datastore or cache that the service's tasks have, each once. */
+  /** The distinct hosts of this datastore or cache that the service's tasks use. */
   readonly hosts: (region: string) => readonly string[];
-  /** What people do to restart the service, or to ship a release. */
+  /** Restarts the service or ships a release, as an operator would. */
   readonly redeploy: (region: string) => Promise<unknown>;
   /** Deploys a task definition that has this host in place of the parameter, as Terraform does with an old one. */
   readonly revert: (region: string, host: string) => void;
-  /** The host that stands in the present task definition. Undefined while that reads the parameter. */
+  /** The host that is hard-coded in the current task definition. Undefined while it reads the parameter. */
   readonly fixedHost: (region: string) => string | undefined;
   /** Deploys the task definition that reads each host from its parameter. */
   readonly undoRevert: (region: string) => void;

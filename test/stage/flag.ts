@@ -8,9 +8,9 @@ import { recordOf } from './views.ts';
 /** The flag of `dns.takeover`. A world without one has no flag, and its clients use the DNS record. */
 export interface StageFlag {
   readonly isRaised: () => boolean;
-  /** The host at which the clients of DNS arrive. */
+  /** The host that DNS clients resolve to. */
   readonly leadsTo: () => string | undefined;
-  /** What people do with the AWS CLI. Rejects while the refuge does not answer them. */
+  /** An operator's action with the AWS CLI. Rejects while the takeover Region is unreachable. */
   readonly raise: () => Promise<void>;
   readonly remove: () => Promise<void>;
   /** S3 fails the requests of the health checkers, until the returned function is called. */

@@ -1,8 +1,8 @@
 /** Thrown when something that a scenario waits for does not happen in time. */
 export class InVain extends Error {
-  override readonly name = 'InVain';
+  override readonly name = 'WaitTimeout';
 
   constructor(what: string, withinMs: number) {
-    super(`waited ${withinMs} ms in vain for: ${what}`);
+    super(`timed out after ${withinMs} ms waiting for: ${what}`);
   }
 }

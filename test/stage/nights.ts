@@ -5,9 +5,9 @@ import { losePrimary, minute, second, untilAsked, untilPublished, untilSettled }
 import type { Gdf } from './actors/gdf.ts';
 import type { Stage } from './stage.ts';
 
-/* What happens to an on-call engineer, for the scenarios and the benchmark that count wakes. */
+/* On-call situations for the scenarios and the benchmark that count incidents. */
 
-/** What `gdf init` writes, with a pager. */
+/** The configuration that `gdf init` writes, with a pager. */
 export const asInitWrites = {
   shape: 'default',
   profile: 'fast',
@@ -18,7 +18,7 @@ export const asInitWrites = {
   compact: true,
 } as const;
 
-/** Plays, and returns the incidents that the pager opened meanwhile. */
+/** Runs the situation and returns the incidents that the pager opened during it. */
 export const wakesIn = async (stage: Stage, play: (stage: Stage) => Promise<void>): Promise<readonly Incident[]> => {
   const from = stage.now();
   await play(stage);
@@ -36,7 +36,7 @@ export const backUpAll = async (stage: Stage, gdf: Gdf['run']): Promise<void> =>
   await stage.advance(5 * minute);
 };
 
-/** A node's failover of 35 s, and later a resync of 60 s. */
+/** A 35 s node failover, followed later by a 60 s resync. */
 export const maintenance = async ({ caches, network, primary, preferred, advance }: Stage): Promise<void> => {
   caches.nemesis.kill({ ...caches.clusterIn(primary), nodes: 'primary' });
   await advance(35 * second);
@@ -81,7 +81,7 @@ const approveAll = async ({ preferred }: Stage, datastores: readonly Stage[]): P
   for (const each of datastores) await untilPublished(each);
 };
 
-/** The primary Region is lost, people decline after two minutes, and the Region is back five minutes later. */
+/** The primary Region is lost, operators decline after two minutes, and the Region is back five minutes later. */
 export const declined = async (stage: Stage): Promise<void> => {
   losePrimary(stage);
   await untilAsked(stage);
@@ -92,7 +92,7 @@ export const declined = async (stage: Stage): Promise<void> => {
   await stage.advance(8 * minute);
 };
 
-/** A trouble that lasts for 14 minutes. That is longer than every delay, and ends before a request is repeated. */
+/** A fault that lasts 14 minutes, which is longer than every delay but ends before a request is repeated. */
 const lasting =
   (harm: (stage: Stage) => void) =>
   (stage: Stage): Promise<void> => {
@@ -119,7 +119,7 @@ export const lostStandby = async (stage: Stage): Promise<void> => {
   await stage.advance(8 * minute);
 };
 
-/** For ten minutes, the primary's Region or only its cache is away for so many seconds, and back for as many. */
+/** For ten minutes, the primary Region or only its cache alternates between down and up, for this many seconds each. */
 export const flapping =
   (what: 'Region' | 'cache', seconds: number) =>
   async ({ network, caches, primary, advance }: Stage): Promise<void> => {

@@ -6,7 +6,7 @@ import type { Clients } from './actors/clients.ts';
 import { differencesOf } from './convergence.ts';
 import type { Scenario, Stage } from './stage.ts';
 
-/** Calm time before every scenario, in which all Regions publish the endpoint and remember that data arrived. */
+/** The settling time before every scenario, in which all Regions publish the endpoint and record that data arrived. */
 const settlingMs: Readonly<Record<Profile, number>> = { fast: 125_000, economy: 305_000 };
 /**
  * If everything agrees for this long, the agreement lasts: every scheduled function has run once without breaking it.
@@ -31,13 +31,13 @@ export interface ScenarioRun {
 export interface PhaseTimes {
   beganAt: number;
   healedAt: number;
-  /** When everything began to agree for good. Undefined if that never happened. */
+  /** When everything finally converged. Undefined if it never did. */
   convergedAt: number | undefined;
 }
 
 /**
- * Plays a scenario: waits for the calm before it, plays it, heals the world, and waits until everything agrees again or
- * `patienceMs` is over. Notes in `times` when each phase was reached.
+ * Runs a scenario: waits for the world to settle, runs it, heals the world, and waits until everything converges or
+ * `patienceMs` has elapsed. Records the start of each phase in `times`.
  */
 export const playScenario = async (run: ScenarioRun, times: PhaseTimes): Promise<void> => {
   const { world, clients, stage, scenario, trouble, lasting, patienceMs, onFailure } = run;

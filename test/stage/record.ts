@@ -5,10 +5,10 @@ import { hostsOf } from '../simulation/populate.ts';
 import type { SimulatedWorld } from '../simulation/world.ts';
 import type { Clients } from './actors/clients.ts';
 
-/** The facts of a run that its driver knows, and the world does not. */
+/** Facts about a run that are known to its driver but not to the world. */
 type Driven = Pick<Truth, 'startedAt' | 'healedAt' | 'settled' | 'mustPromote' | 'hostile'>;
 
-/** What the checkers read of a simulated world, up to now. */
+/** Builds the checkers' view of a simulated world up to now. */
 export const runRecordOf = (world: SimulatedWorld, clients: readonly Clients[], driven: Driven): RunRecord => {
   const { config, clock, history, layout } = world;
   const planned = plannedDatastores(config);
@@ -28,7 +28,7 @@ export const runRecordOf = (world: SimulatedWorld, clients: readonly Clients[], 
   return { entries: history.entries, config, truth };
 };
 
-/** The acknowledged writes of these clients, and whether today's primary holds each. */
+/** The acknowledged writes of these clients, and whether the current primary has each of them. */
 export const writesOf = (world: SimulatedWorld, clients: readonly Clients[]): readonly AcknowledgedWrite[] =>
   clients.flatMap(({ datastore, acknowledged }) => {
     const writer = writerOf(world, datastore);

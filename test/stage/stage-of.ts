@@ -90,7 +90,7 @@ export const stageOf = (options: StageOptions, name?: string): Stage => {
       ...services.elasticache,
       id,
       settle: () => services.elasticache.settle(id),
-      // The sandbox makes the cluster anew, and does not know a password that it did not set itself.
+      // The sandbox recreates the cluster, and does not know a password that it did not set itself.
       addShard: async (cluster) => {
         await services.elasticache.addShard(cluster);
         world.redis.nemesis.changePassword(cluster, world.passwords.get(datastore));

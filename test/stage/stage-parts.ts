@@ -29,8 +29,8 @@ export interface StageNetwork {
   /** Cuts both directions. */
   readonly cut: (a: Place, b: Place, path?: Path) => void;
   /**
-   * Loses what `from` sends to `to`, and nothing in the other direction. So a request from `to` takes effect at `from`,
-   * but its answer is lost.
+   * Drops traffic from `from` to `to` only. A request from `to` therefore takes effect at `from`, but its response is
+   * lost.
    */
   readonly cutOneWay: (from: Place, to: Place, path?: Path) => void;
   readonly mend: (a: Place, b: Place, path?: Path) => void;
@@ -64,7 +64,7 @@ export interface StageCaches {
   readonly kill: (site: Site) => void;
   /** Starts killed servers again, without data. */
   readonly restart: (site: Site) => void;
-  /** Freezes the servers: they accept connections, but do not answer. */
+  /** Freezes the servers: they accept connections, but do not respond. */
   readonly pause: (site: Site) => void;
   readonly resume: (site: Site) => void;
   /** How many keys users have stored in a Region's cache. */
@@ -81,7 +81,7 @@ export interface StageCaches {
   readonly get: (site: Site, key: string) => string | undefined;
   /** Deletes all keys, as FLUSHALL does. */
   readonly flush: (site: Site) => void;
-  /** Sets the key that names the primary, or deletes it. */
+  /** Sets or deletes the key that points to the primary. */
   readonly overwriteKey: (region: string, value: string | undefined) => void;
   /** Gives the clusters and the applications a new password. The secrets keep the old one. */
   readonly rotate: (password: string) => void;
@@ -105,10 +105,7 @@ export interface StageAlarms {
   readonly clientsComplain: (complaining: boolean) => void;
 }
 
-/**
- * What people do as administrators in the console, from outside every Region. If AWS refuses an action, its promise
- * rejects.
- */
+/** Administrator actions in the console, from outside every Region. If AWS rejects an action, its promise rejects. */
 export interface People {
   readonly promote: (region: string) => Promise<void>;
   readonly disassociate: (region: string) => Promise<void>;
@@ -124,10 +121,10 @@ export interface People {
   ) => Promise<string>;
   readonly stop: (executionArn: string) => Promise<void>;
   readonly redrive: (executionArn: string) => Promise<void>;
-  /** Approves the newest request of a Region, with the task token and the output from its page. */
+  /** Approves the latest request of a Region, with the task token and the output from its page. */
   readonly approve: (region: string, by?: string) => Promise<void>;
   readonly decline: (region: string, by?: string) => Promise<void>;
-  /** The same as `decline`, for scenarios that use this name. */
+  /** An alias of `decline`, for scenarios that use this name. */
   readonly refuse: (region: string, by?: string) => Promise<void>;
   /** Writes the switch parameter of a Region; undefined removes it. */
   readonly turnSwitch: (region: string, value: string | undefined) => Promise<void>;
@@ -147,7 +144,7 @@ export interface StageFunctions {
   /** Kills every running environment of a function, at any point of its code. Returns how many there were. */
   readonly kill: (region: string, name: string) => number;
   readonly invoke: (region: string, name: string, payload: unknown) => Promise<unknown>;
-  /** When Lambda deactivates an idle function in a VPC, and how long a function takes to wake. */
+  /** When Lambda deactivates an idle function in a VPC, and how long reactivation takes. */
   readonly idleness: Idleness;
   /** Deactivates any function now, as Lambda does after a long time without invocations. */
   readonly deactivate: (region: string, name: string) => void;
@@ -164,7 +161,7 @@ export interface StageEvents {
 }
 
 export interface StageClocks {
-  /** Sets the clocks of a Region's functions wrong by this many milliseconds. */
+  /** Skews the clocks of a Region's functions by this many milliseconds. */
   readonly skew: (region: string, ms: number) => void;
 }
 
@@ -174,7 +171,7 @@ export interface StageJournals {
   readonly save: (region: string) => () => void;
   /** Deletes one of the datastore's items. */
   readonly forget: (region: string, item: 'incident' | 'probe' | 'reconcile') => void;
-  /** Sets members of one of the datastore's items, as a person with write access to the table could. */
+  /** Sets members of one of the datastore's items, as an operator with write access to the table could. */
   readonly forge: (
     region: string,
     item: 'incident' | 'probe',
@@ -185,9 +182,9 @@ export interface StageJournals {
 export interface StageViews {
   /** The record that a Region's parameter holds. Undefined if there is none, or no valid one. */
   readonly published: (region: string) => PublishedEndpoint | undefined;
-  /** What the key that names the primary holds in a Region's cache. */
+  /** The value of the key that points to the primary, in a Region's cache. */
   readonly announced: (region: string) => string | undefined;
-  /** What the record resolves to, once it has propagated. */
+  /** The host that the DNS record resolves to, once it has propagated. */
   readonly record: () => string | undefined;
   readonly incident: (region: string) => Incident;
   readonly probe: (region: string) => ProbeMemory | undefined;
@@ -195,16 +192,16 @@ export interface StageViews {
   /** Pages of a Region, oldest first. */
   readonly pages: (region?: string) => readonly Entry[];
   readonly executions: (region?: string) => readonly StageExecution[];
-  /** The Region whose cluster takes writes now. */
+  /** The Region whose cluster accepts writes now. */
   readonly writer: () => string | undefined;
-  /** Whether every shard of a Region's cluster takes writes, whatever ElastiCache says. */
+  /** Whether every shard of a Region's cluster accepts writes, whatever ElastiCache says. */
   readonly takesWrites: (site: Site) => boolean;
   /** Whether applications can write to a Region's cluster, wherever they can reach it. */
   readonly serves: (site: Site) => boolean;
   /** Whether a function has paused the writes to this Region's cache. */
   readonly isPaused: (region: string) => boolean;
   readonly isDark: (region: string) => boolean;
-  /** Whether a link between two Regions that are not dark is cut, for any kind of traffic. */
+  /** Whether there is a network partition between two live Regions, for any kind of traffic. */
   readonly isPartitioned: () => boolean;
   /** Whether a Region's cluster holds the key now. */
   readonly holds: (site: Site, key: string) => boolean;

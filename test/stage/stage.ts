@@ -42,18 +42,21 @@ export type {
  * - `several`: three datastores. The primaries of `sessions` and `carts` are in the first Region, that of `orders` is
  *   in the second.
  * - `many`, `most`: 13 or 39 datastores, all with their primary in the first Region.
- * - `game-days`: the datastore has game days, also with an outage. People start them.
+ * - `game-days`: the datastore has game days, also with an outage. Operators start them.
  * - `backups`: adds a cache `catalog` that is only backed up.
- * - `sharded-backups`: like `backups`, with cluster mode and a password. The cluster of the datastore is backed up too, as `archive`.
+ * - `sharded-backups`: like `backups`, with cluster mode and a password. The cluster of the datastore is backed up too,
+ *   as `archive`.
  * - `cache`: no datastore, only `catalog`, with a password, a backup every two hours, and no path between the Regions.
  * - `cache-both-ways`: the same with a path, cluster mode and no password. It can be restored at home too.
- * - `spares`: what `gdf init` writes for `cache`. It can be restored in both Regions, each with a spare id, and has a pager.
+ * - `spares`: what `gdf init` writes for `cache`. It can be restored in both Regions, each with a spare id, and has a
+ *   pager.
  * - `sharded-spares`: the same with a path, cluster mode and no password.
  * - `serverless`: as `spares`, for a serverless cache with limits and a user group.
  * - `lone-node`: as `spares`, for a node without a replication group, TLS or a password.
- * - `caches`: one cache of each kind, as above: the replication group `catalog`, the node `legacy` and the serverless `carts`.
- * - `seven`: adds the group `jobs`, the serverless `search`, and the datastores `sessions` and `accounts` as in `default`.
- *   Nothing has a DNS record.
+ * - `caches`: one cache of each kind, as above: the replication group `catalog`, the node `legacy` and the serverless
+ *   `carts`.
+ * - `seven`: adds the group `jobs`, the serverless `search`, and the datastores `sessions` and `accounts` as in
+ *   `default`. Nothing has a DNS record.
  */
 export type Shape =
   | 'default'
@@ -98,13 +101,13 @@ export interface Scenario {
   readonly profile?: Profile;
   /** Overrides parts of the policy that comes with the profile. */
   readonly policy?: Partial<Policy>;
-  /** Adds `dns.takeover`, whose name the clients of DNS then use. An `endpoint` replaces the right one. */
+  /** Adds `dns.takeover`, whose name the DNS clients then use. An `endpoint` replaces the right one. */
   readonly takeover?: true | { readonly endpoint: string };
   /** Whether the Regions have the topics for a pager and a chat, and a dashboard. */
   readonly channels?: boolean;
   /** Keeps the composite alarms from the pager, as `gdf init` does. */
   readonly wakeOnCompositeAlarms?: false;
-  /** Lets one trouble wake people once, as `gdf init` does. */
+  /** Opens only one incident per problem, as `gdf init` configures. */
   readonly fewerWakes?: true | 'grouped';
   /** Lets functions share roles and log groups, as `gdf init` does. */
   readonly compact?: true;
@@ -118,8 +121,8 @@ export interface Scenario {
    */
   readonly pace?: Pace;
   /**
-   * Hostile texts that this scenario uses in place of identifiers, in the input of people, alarms and records. None of
-   * them may reach an AWS call or a Redis command as an identifier (N22).
+   * Hostile texts that this scenario uses in place of identifiers, in the input of operators, alarms and records. None
+   * of them may reach an AWS call or a Redis command as an identifier (N22).
    */
   readonly hostile?: readonly string[];
   readonly play: (stage: Stage) => Promise<void>;
@@ -199,7 +202,7 @@ export interface Stage {
   readonly ecs: StageEcs;
   readonly alarms: StageAlarms;
   readonly people: People;
-  /** What the commands of gdf need to call this world, from outside every Region. */
+  /** The session that gdf commands use to call this world from outside every Region. */
   readonly session: Session;
   readonly flag: StageFlag;
   readonly functions: StageFunctions;
@@ -210,7 +213,7 @@ export interface Stage {
   readonly restartClients: () => void;
   /** The true state of the world, for `until` and for assertions. */
   readonly see: StageViews;
-  /** What has not converged, if this cluster is the primary. */
+  /** Lists what has not converged, assuming that this cluster is the primary. */
   readonly differences: (primary: Site | undefined) => readonly string[];
   /** Removes permissions from a function's role. The returned function restores them. */
   readonly withdraw: (

@@ -16,7 +16,7 @@ test.each([
   ['an older page on the difference', 66, 'DIFFERENCE: sessions in us-west-2: RecordNotChanged', silent],
   ['good news', 1, 'FAILED OVER: sessions in us-west-2', silent],
   ['a page on another datastore', 1, 'DIFFERENCE: orders in us-west-2: RecordNotChanged', silent],
-])('if the Regions disagree at the end, people must have been told: %s', (_, minutesBefore, subject, problems) => {
+])('if the Regions disagree at the end, a page must have been sent: %s', (_, minutesBefore, subject, problems) => {
   const at = run.record.truth.endedAt - minutesBefore * 60_000;
   const page = { at, kind: 'page' as const, region: 'us-west-2', name: 'failover', detail: { subject, message: '' } };
   expect(problemsOf({ ...run, differences: ['the record names nothing'], history: [page] }, calm, [])).toEqual(
@@ -31,7 +31,7 @@ test('a page on a cache under backups counts too', async () => {
   expect(problemsOf({ ...ofCache, differences: ['the record names nothing'], history }, calm, [])).toEqual([]);
 });
 
-test('in a disturbed world, a timeout is no problem of the product, but a TypeError is', () => {
+test('in a disturbed world, a timeout is not a product bug, but a TypeError is', () => {
   const said = (failure: Error, swarm: SimulationRun['swarm']) => problemsOf({ ...run, failure, swarm }, calm, []);
   expect(said(new Error('waited in vain'), { loss: 0.1 })).toEqual([]);
   expect(said(new Error('waited in vain'), {})).toHaveLength(1);

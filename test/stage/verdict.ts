@@ -3,11 +3,11 @@ import { checkAll, describeViolation, type Violation } from '../../sandbox/check
 import type { SimulationRun } from '../simulation/run-record.ts';
 import type { Scenario } from './stage.ts';
 
-/** While a difference lasts, people are paged again every hour (`functions/paging/repeat.ts`). */
+/** While a difference lasts, operators are paged again every hour (`functions/paging/repeat.ts`). */
 const PAGED_WITHIN_MS = 65 * 60_000;
 
 /**
- * Everything that is wrong with a run, one line each. Empty if every promise was kept and the scenario ended as
+ * Everything that is wrong with a run, one line each. Empty if every guarantee was kept and the scenario ended as
  * expected.
  */
 export const problemsOf = (
@@ -23,7 +23,7 @@ export const problemsOf = (
   ...(swarmed(run) ? [] : unexpected(run, scenario)),
 ];
 
-/** Whether the seed added faults. The scenario may then end differently, but every promise must still hold. */
+/** Whether the seed added faults. The scenario may then end differently, but every guarantee must still hold. */
 const swarmed = ({ swarm }: SimulationRun): boolean => Object.keys(swarm).length > 0;
 
 /** Whether the error is a bug in the scenario or the stage. No injected fault causes an error of these types. */

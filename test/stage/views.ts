@@ -58,7 +58,7 @@ interface Index {
   read: number;
 }
 
-/** What was read from each history so far. A history only grows, so no entry is read twice. */
+/** The data read from each history so far. A history only grows, so no entry is read twice. */
 const indexes = new WeakMap<History, Index>();
 
 /** All executions and pages of a history up to now. */

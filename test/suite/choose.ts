@@ -1,7 +1,7 @@
 /**
- * `npm run choose-scenarios`: plays every scenario, and lists in left-out.json those that the tests leave out.
- * A scenario is left out only if the others enter its states, make its calls, and execute its blocks of handlers,
- * adapters and `io/`. Scenarios that the docs name are always played, and so is each new one.
+ * `npm run choose-scenarios`: runs every scenario, and lists in left-out.json those that the tests leave out. A
+ * scenario is left out only if the others enter its states, make its calls, and execute its blocks of handlers,
+ * adapters and `io/`. Scenarios that the docs name are always run, and so is each new one.
  */
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';

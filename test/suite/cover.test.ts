@@ -17,6 +17,6 @@ test.each([
   ['one that takes both branches', [scenario('a', 9, []), scenario('b', 1, [skipsElse])], [], ['a']],
   ['one that alone makes a call', [scenario('a', 9, [], ['Probe sns:Publish']), scenario('b', 1, [])], [], ['a']],
   ['a required one, however costly', [scenario('a', 9, []), scenario('b', 1, [])], ['a'], ['a']],
-])('the suite plays %s', (_, measured, required, played) => {
+])('the suite runs %s', (_, measured, required, played) => {
   expect(coverOf(candidatesOf(measured as never), required).toSorted()).toEqual(played);
 });

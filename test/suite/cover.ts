@@ -1,7 +1,7 @@
 /** A range of a source file, and how often it ran. An inner range overrides the range around it. */
 export type Block = readonly [start: number, end: number, count: number];
 
-/** What one scenario executed. */
+/** The coverage of one scenario. */
 export interface Measured {
   readonly name: string;
   readonly problems: readonly string[];

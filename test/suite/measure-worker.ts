@@ -1,4 +1,4 @@
-/** A worker process: plays its share of the scenarios, and sends what each of them executed. */
+/** A worker process: runs its share of the scenarios, and sends what each of them executed. */
 import { Session } from 'node:inspector/promises';
 import { callsIn } from './calls.ts';
 import type { Block, Measured } from './cover.ts';

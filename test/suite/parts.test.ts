@@ -18,4 +18,4 @@ test.each([
   ['cluster mode on real servers', 'test/sandbox/cluster-mode.world.test.ts'],
   ['the proxy with a real HAProxy', 'test/proxy/steering.world.test.ts'],
   ['the export', 'test/cli/export.world.test.ts'],
-])('the quick part plays %s', (_, file) => expect(existsSync(file) && isQuick(file)).toBe(true));
+])('the quick part runs %s', (_, file) => expect(existsSync(file) && isQuick(file)).toBe(true));

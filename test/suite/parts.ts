@@ -1,10 +1,10 @@
 /**
- * The tests have two parts. `script/test` runs the quick part, and `script/test --all` runs the rest after it. Each test
- * file is in the quick part, unless it is listed here. The quick part must still play each capability.
+ * The tests have two parts. `script/test` runs the quick part, and `script/test --all` runs the rest after it. Each
+ * test file is in the quick part, unless it is listed here. The quick part must still run each capability.
  */
 import path from 'node:path';
 
-/** The files of the rest, under the reason why they can wait. */
+/** The remaining files, grouped by the reason why they are not in the quick part. */
 export const rest: Readonly<Record<string, readonly string[]>> = {
   'Many stories, or many faults. test/simulation/capabilities.test.ts plays one story of each capability.': [
     'test/scenarios.test.ts',

@@ -13,7 +13,7 @@ test('a new file is in the quick part, and the filter leaves out the rest', asyn
   expect(err).toMatch(/\ntime: \d+ s for the quick part \(2 files\)\n$/);
 });
 
-test('a whole run plays the rest last, shows each failure in full, and times both parts', async () => {
+test('a full run executes the rest last, shows each failure in full, and times both parts', async () => {
   const { status, err } = await jest();
   expect(status).toBe(1);
   expect(err).toMatch(

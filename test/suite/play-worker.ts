@@ -1,4 +1,4 @@
-/** A worker process: plays its share of the scenarios one after the other, and sends the result of each. */
+/** A worker process: runs its share of the scenarios one after the other, and sends the result of each. */
 import { loadScenarios } from '../simulation/campaign/scenarios.ts';
 import { simulateRun } from '../simulation.ts';
 import { problemsOf } from '../stage/verdict.ts';

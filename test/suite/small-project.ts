@@ -16,7 +16,10 @@ const setUp = [
   ...['test/branches', 'test/suite/parts.ts', 'test/suite/only-quick.ts', 'test/suite/progress.ts'],
 ];
 
-/** Writes a project with this one's configuration of Jest, and with these files. Returns what runs its unit tests. */
+/**
+ * Writes a project with these files and this repository's Jest configuration. Returns a function that runs its unit
+ * tests.
+ */
 export const smallProject = (reporters: readonly string[], files: Readonly<Record<string, string>>) => {
   const cwd = mkdtempSync(path.join(tmpdir(), 'small-project-'));
   afterAll(() => rmSync(cwd, { recursive: true }));

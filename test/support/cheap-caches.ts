@@ -4,8 +4,8 @@ const home = 'us-east-1';
 const network = { vpc: 'vpc-0a', subnets: ['subnet-0a'], securityGroups: ['sg-0a'] };
 
 /**
- * Caches that take as little as possible of the stack in us-east-1: they are not restored there, and have no optional
- * part. Their backups are spread over the `others`.
+ * Caches that use as little of the us-east-1 stack as possible: they are not restored there and have no optional parts.
+ * Their backups are spread across `others`.
  */
 export const cheapCaches = (count: number, others: readonly string[] = ['us-west-2']): ConfigInput => {
   const caches = Array.from({ length: count }, (_, index) => {

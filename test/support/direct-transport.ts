@@ -8,13 +8,13 @@ import type { Clock } from '../../sandbox/clock.ts';
 /** The clock for deadlines, and the options that a client would pass to Node's own handler. */
 export interface DirectTransportOptions {
   readonly clock: Clock;
-  /** Milliseconds. A request to a dark Region or over a cut link fails after this time. */
+  /** Milliseconds. A request to an unreachable Region or over a network partition fails after this time. */
   readonly connectionTimeout?: number;
   /** Milliseconds for the whole request. It is always enforced, as with `throwOnRequestTimeout`. */
   readonly requestTimeout?: number;
 }
 
-/** What the SDK passes along with a request. */
+/** The options that the SDK passes with a request. */
 interface HandlerOptions {
   readonly abortSignal?: Pick<AbortSignal, 'aborted' | 'reason' | 'addEventListener' | 'removeEventListener'>;
   readonly requestTimeout?: number;

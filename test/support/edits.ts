@@ -9,10 +9,13 @@ export const foreign = 'cache.stranger.example';
 
 const usual = { [east]: memberView(east, 'PRIMARY'), [west]: memberView(west, 'SECONDARY') };
 
-/** What ElastiCache has reported on a calm day. */
+/** ElastiCache's response when everything is healthy. */
 export const reported = rememberEndpoints([], new Map(Object.entries(usual)));
 
-/** An observation as `Reconcile` has judged it. `described` replaces members, and undefined is one that did not answer. */
+/**
+ * An observation after `Reconcile` has evaluated it. `described` overrides members, and undefined means that a member
+ * did not respond.
+ */
 export const judged = (facts: Facts, described: Readonly<Record<string, MemberView | undefined>> = {}): Observation => {
   const members = Object.entries({ ...usual, ...described }).flatMap(([region, member]) =>
     member ? [[region, member] as const] : [],

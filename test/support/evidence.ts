@@ -69,7 +69,7 @@ export const justPromotable: Evidence = {
   highestEpoch: { counter: 4, region: east },
 };
 
-/** What `AssessHealth` answers for the given facts. */
+/** Returns the result of `AssessHealth` for the given facts. */
 export const assessmentOf = (
   facts: Partial<Evidence> = {},
   next: Assessment['next'] = 'close',
@@ -79,7 +79,7 @@ export const assessmentOf = (
   return { assessedAt: instant(now), next, decision: decide(evidence, by, now), evidence };
 };
 
-/** A pass of `Reconcile` that has observed nothing beside its evidence. */
+/** A `Reconcile` pass that has observed nothing other than its evidence. */
 export const nothingBeside: Beside = {
   isAlone: false,
   isPreferredDark: false,

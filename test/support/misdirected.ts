@@ -2,7 +2,7 @@ import { commands } from '../../cli/program.ts';
 
 const verbs = commands.map((command) => command.name()).join('|');
 
-/** Each of these leads to the deployment without a name. */
+/** Each of these patterns refers to the unnamed deployment. */
 const ofTheUnnamed = [
   new RegExp(`\\bgdf (${verbs})\\b(?![^\\n\`]*--deployment)`, 'g'),
   /(?<=^|\s)["`](failover|failover-approval|game-day|backup|restore)["`](?!:)/g,
@@ -11,6 +11,6 @@ const ofTheUnnamed = [
   /(?<![\w-])failover-(\*|Reconcile|Witness|pager|chat|backups|copies|flags|takeover|executions|reconcile|us-|<)/g,
 ];
 
-/** The commands and names in a text of a named deployment that would reach another one. */
+/** Returns the commands and names in a named deployment's text that would reach a different deployment. */
 export const misdirectedIn = (text: string): readonly string[] =>
   ofTheUnnamed.flatMap((form) => text.match(form) ?? []);

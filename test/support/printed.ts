@@ -3,10 +3,10 @@ import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 import { type Caches, type ComposedPage, composePage } from '../../functions/paging/pages/compose.ts';
 import { type Message, type Page, renderPage } from '../../functions/paging/pages/page.ts';
 
-/** Advice as the deployment without a name prints it. */
+/** Formats advice as the unnamed deployment prints it. */
 export const printed = (text: Advice = ''): string => print(unnamedDeployment, text);
 
-/** That deployment, without any cache. Its pages have no caveat that depends on the configuration. */
+/** The unnamed deployment without any caches, so that its pages have no configuration-dependent caveats. */
 export const bare = { ...unnamedDeployment, datastores: {} };
 
 /** A page as it is sent. */

@@ -49,8 +49,8 @@ export const touchAnswer = (parts: Partial<TouchAnswer> = {}): TouchAnswer => ({
 });
 
 /**
- * What `Probe` of us-west-2 remembers: no data arrived for 60 s, everything is bad for 50 s, and the primary was last
- * reached 60 s ago.
+ * The `Probe` state in us-west-2: no data has arrived for 60 s, every check has failed for 50 s, and the primary was
+ * last reached 60 s ago.
  */
 export const probeMemory = (parts: Partial<ProbeMemory> = {}): ProbeMemory => ({
   datastore: 'sessions',

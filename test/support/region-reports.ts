@@ -48,7 +48,7 @@ export const reportOf = (region: string, probe: Partial<ProbeMemory> = {}): Regi
   lag: answered(undefined),
 });
 
-/** While a Region takes over, its own writes reportOf like arriving data. */
+/** While a Region is taking over, its own writes look like arriving data. */
 export const takingOver: Incident = {
   datastore: 'sessions',
   claim: { owner: 'a run', since: new Date(now).toISOString(), yielding: false },

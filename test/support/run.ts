@@ -10,7 +10,7 @@ import { ago, east, endpointOf, instant, now, west } from './sessions.ts';
 export const arnOf = (name: string): string => `arn:aws:states:us-west-2:111122223333:execution:failover:${name}`;
 export const executionOf = (name: string): Run['execution'] => ({ id: arnOf(name), name, startedAt: instant(now) });
 
-/** A run as `OpenIncident` hands it on. */
+/** A run as `OpenIncident` returns it. */
 export const aRun = (parts: Partial<Run> = {}): Run => ({
   datastore: 'sessions',
   mode: 'failover',
@@ -54,7 +54,7 @@ export const setIncident = (incidents: Map<string, Incident>, parts: Partial<Inc
 
 export const incidentOf = ({ ports }: Stage): Incident | undefined => ports.journal.incidents.get('sessions');
 
-/** `run-1` holds the claim and has noted its promotion call for us-west-2, by default five minutes ago. */
+/** `run-1` holds the claim and has recorded its promotion call for us-west-2, by default five minutes ago. */
 export const afterCall = (it: Stage, parts: Partial<Intent> = {}): Stage => {
   const intent = { ...promotedIntent, ...parts };
   setIncident(it.ports.journal.incidents, { claim: claimBy(intent.owner), intent, epoch: intent.epoch });
@@ -93,7 +93,7 @@ export const dataArrives: Change = ({ reality }) => Object.assign(reality, { pos
 
 export const unclaimed: Change = ({ ports }) => setIncident(ports.journal.incidents, { claim: undefined });
 
-/** The approval that a page asks people to send, with a name filled in. */
+/** The approval that a page asks operators to send, with a name filled in. */
 export const approvalIn = (page: string, approvedBy = 'grace'): Approval => {
   const [, output = '{}'] = /--task-output '([^']+)'/.exec(page) ?? [];
   return Approval.parse({ ...JSON.parse(output), approvedBy });

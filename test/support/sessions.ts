@@ -57,7 +57,7 @@ const shortRegions: Readonly<Record<string, string>> = { [east]: 'use1', [west]:
 export const endpointOf = (region: string, reader = false): string =>
   `${groupIds[region]}${reader ? '-ro' : ''}.sbx001.ng.0001.${shortRegions[region]}.cache.amazonaws.com`;
 
-/** The Global Datastore as seen by a Region that takes `primary` for the primary. */
+/** The Global Datastore as reported by a Region that considers `primary` to be the primary. */
 export const groupView = (primary: string, status = 'available'): GroupView => ({
   status,
   members: [west, east].map((region) => ({

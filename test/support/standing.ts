@@ -24,7 +24,7 @@ export interface Facts {
   readonly theirs?: Published;
   readonly rest?: Partial<Observation>;
 }
-/** A successful reading of the Global Datastore that names this primary. */
+/** A successful reading of the Global Datastore that reports this primary. */
 export const seen = (primary: string) => answered(groupView(primary));
 
 /** The journal's epoch: the highest one that this Region itself has published. */
@@ -63,7 +63,7 @@ export const observation = ({
     ...rest,
   });
 };
-/** What `Reconcile` does about these facts. */
+/** Returns the action that `Reconcile` takes for these facts. */
 export const step = (facts: Facts = {}, standing: Partial<PlanInput> = {}): ReconcileAction => {
   const look = observation(facts);
   return planReconcile({

@@ -7,7 +7,7 @@ export const name = 'sessions-ha.example.internal';
 export const takeover = { name, region: west, endpoint: endpointOf(west) };
 export const withTakeover: Datastore = { ...sessions, dns: { zone: 'Z0SESSIONS0EXAMPLE', record, ttl: 5, takeover } };
 
-/** What a resolver answers for the record, and for the name in front of it. `absent` and `unknown` are no hosts. */
+/** A resolver's responses for the DNS record and the takeover name. `absent` and `unknown` are not hosts. */
 export const resolving = (ofRecord: string, ofName: string = record): Resolved[] =>
   Object.entries({ [record]: ofRecord, [name]: ofName }).map(([asked, answer]) =>
     answer === 'absent' || answer === 'unknown'

@@ -32,7 +32,7 @@ interface Odd {
   readonly memberships?: Readonly<Record<string, string>>;
 }
 
-/** The Global Datastore with three members, as seen by a Region that takes `primary` for the primary. */
+/** The Global Datastore with three members, as reported by a Region that considers `primary` to be the primary. */
 export const threeView = (primary: string, { status = 'available', memberships = {} }: Odd = {}): GroupView => ({
   status,
   members: [third, west, east].map((region) => ({

@@ -9,7 +9,7 @@ export const watch = (world: World) => {
   const effects = (...names: string[]): Entry[] => entries('effect').filter(({ name }) => names.includes(name));
   const text = (entry: Entry, member: string): string => String(entry.detail?.[member] ?? '');
   return {
-    /** Promotions that ElastiCache accepted, even if the caller got no answer. */
+    /** Promotions that ElastiCache accepted, even if the caller got no response. */
     promotions: () => effects('elasticache:promotion-accepted').map(({ region }) => region),
     promotionCalls: () => entries('call').filter(({ name }) => name === 'elasticache:FailoverGlobalReplicationGroup'),
     /** All changes that affect clients or caches. */

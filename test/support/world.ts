@@ -34,7 +34,7 @@ const settle = async (world: World): Promise<void> => {
   await look(world, [east, west]);
 };
 
-/** Stores an application's keys in the Region that takes writes. They are replicated to the other Region. */
+/** Stores an application's keys in the Region that accepts writes. They are replicated to the other Region. */
 const applicationWrites = async (world: World): Promise<void> => {
   const writer = world.elasticache.writer('ldgnf-sessions')?.region;
   const host = `127.0.${world.regions.indexOf(String(writer)) + 1}.1`;
@@ -47,7 +47,8 @@ const applicationWrites = async (world: World): Promise<void> => {
 };
 
 /**
- * Stops the world, and checks that the test left no running execution, no server process and no broken promise behind.
+ * Stops the world, and checks that the test left no running execution, no server process and no guarantee violation
+ * behind.
  */
 export const stop = async (world: World): Promise<void> => {
   const pids = [...world.redis.values()].flatMap((servers) => servers.pids());
@@ -117,13 +118,13 @@ export const outageUntil = async (world: World, isOver: () => boolean): Promise<
   await eventually(round, { everyMs: 1000 });
 };
 
-/** What clients read in a Region. */
+/** Returns the endpoint that clients read in a Region. */
 export const published = (world: World, region: string): PublishedEndpoint | undefined => {
   const text = world.ssm.value(region, `/failover/${datastore}/endpoint`);
   return text === undefined ? undefined : PublishedEndpoint.parse(JSON.parse(text));
 };
 
-/** Runs the workflow to its end. If the last look of `Probe` is older than on its schedule, `Probe` runs first. */
+/** Runs the workflow to completion. If the last `Probe` check is older than its schedule allows, `Probe` runs first. */
 export const run = async (world: World, region: string, input: unknown) => {
   const { lookedAt } = await probeMemory(world, region);
   const stale = lookedAt !== undefined && world.clock.now() - Number(lookedAt.N) > 12_000;
@@ -131,7 +132,7 @@ export const run = async (world: World, region: string, input: unknown) => {
   return world.execution(await world.startExecution(region, input));
 };
 
-/** What a Region's `Probe` remembers, as its journal stores it. */
+/** Returns a Region's `Probe` state, as stored in its journal. */
 const probeMemory = async (world: World, region: string): Promise<Record<string, AttributeValue>> => {
   const Key = { datastore: { S: datastore }, item: { S: 'probe' } };
   const command = new GetItemCommand({ TableName: refIn(world, region, 'AWS::DynamoDB::Table'), Key });

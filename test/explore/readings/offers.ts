@@ -9,7 +9,7 @@ import { type Quotation, type Reading, reading, type Told, told } from './readin
 /** A command that a page offers. */
 export interface Offer extends Told {
   readonly why: Quotation;
-  /** The command of gdf, without `--deployment`. The stage knows its deployment. */
+  /** The gdf command without `--deployment`, which the stage supplies. */
   readonly line: string | undefined;
   /** The Regions that gdf or the AWS CLI would call. */
   readonly calls: readonly string[];
@@ -43,7 +43,9 @@ export const offersToGdf = reading('an offered command of gdf', ({ page, shown =
 
 const filledIn = (line: string): string => line.replace('YOUR NAME', 'ada').replace('YOUR REASON', 'as the page says');
 
-/** The runs of a datastore that people can start in the console. A request for approval has its own as a command. */
+/**
+ * The datastore runs that an operator can start in the console. An approval request includes its input as a command.
+ */
 export const runsIn = ofPage(
   'an offered run',
   ({ region, requests = [], commands = [] }): readonly Pick<PageRequest, 'region' | 'input'>[] => [
@@ -54,7 +56,7 @@ export const runsIn = ofPage(
   ],
 );
 
-/** The caches for which a grouped page offers its restore. It has an input for each, and marks the others. */
+/** The caches that a grouped page offers to restore. The page has an input for each of them, and marks the others. */
 export const restorableIn = ofPage('the caches that a grouped page offers to restore', ({ caches, commands = [] }) =>
   caches?.filter((cache) =>
     commands.some(({ command }) => print(unnamedDeployment, command).includes(JSON.stringify({ cache }))),
@@ -67,10 +69,10 @@ export const isFor = (purpose: Purpose): Reading<boolean> =>
 export const isForLater = reading('an offer for later', ({ offer }) => offer?.condition === 'once');
 export const isConditional = reading('an offer with a condition', ({ offer }) => offer?.condition === 'if');
 
-/** The offer is only for the case that this Region is not the primary. */
+/** The offer applies only if this Region is not the primary. */
 export const successorIn = reading('an offer to replace a successor', ({ offer }) => offer?.successor);
 
-/** The Region that only the switch keeps from publishing itself. */
+/** The Region that would publish itself if the automation switch allowed it. */
 export const forbiddenIn = ofPage('a publication that the switch forbids', (page) =>
   offersOf(page).some(({ line }) => line?.startsWith('gdf resume'))
     ? page.requests?.find(({ purpose }) => purpose === 'PointClients')?.region

@@ -4,12 +4,12 @@ import type { Guard } from '../../../functions/contract/request.ts';
 import type { ProblemName } from '../../../functions/problems/problem.ts';
 import { type Reading, reading } from './reading.ts';
 
-/** What kind of page it is, and what it is about. */
+/** Readings for the kind and subject of a page. */
 
 export const ofPage = <Value>(name: string, read: (page: Page) => Value): Reading<Value | undefined> =>
   reading(name, ({ page }) => page && read(page));
 
-/** Each kind is a reading of its own, so that none of a list can be blind. */
+/** Each kind is a separate reading, so that a kind that never matches cannot hide in a list. */
 const ofKind = (...kinds: readonly PageKind[]): Reading<boolean> =>
   anyOf(kinds.map((kind) => ofPage(`a page of the kind ${kind}`, (page) => page.kind === kind)));
 
@@ -36,18 +36,18 @@ export const isSeparation = ofKind('separated');
 export const isDataLoss = ofKind('emptied');
 export const isMoveOfClients = ofKind('ledTo');
 const isRestored = ofKind('restored');
-/** The run of a restore has moved the clients of a cache. A grouped page only repeats that, when its Region returns. */
+/** A restore run has moved a cache's clients. A grouped page only repeats this when its Region recovers. */
 export const reportsMove: Reading<boolean> = (told) => (isRestored(told) || isMoveOfClients(told)) && !listedIn(told);
 export const isPlainFailover = ofKind('failedOver');
 export const isFailover = anyOf([isPlainFailover, isDegraded]);
 export const isMove = anyOf([isFailover, isAdoption, ofKind('switchedOver')]);
 
-/** The page says that clients are served. */
+/** The page reports that clients can write. */
 export const isGood = anyOf([isOk, isMove, isSeparation]);
 
 /** The caches of a grouped page. */
 export const listedIn = ofPage('a page about several caches', ({ caches }) => caches);
-/** It is only mailed, because a grouped page wakes people. */
+/** The page is only emailed, because a grouped page opens the incident. */
 export const isQuietAlarm = ofPage(
   'an ALARM that wakes nobody',
   ({ kind, wakes, caches }) => kind === 'began' && wakes === false && !caches,
@@ -56,7 +56,7 @@ export const isQuietAlarm = ofPage(
 /** The ARN of the execution that a page is about. */
 export const executionIn = ofPage('a page about an execution', ({ execution }) => execution);
 
-/** The later page, that the old primary follows, is about no execution. */
+/** The later page, which reports that the old primary has rejoined, is not tied to an execution. */
 export const isEndOfFailover = ofPage(
   'the end of a failover',
   ({ kind, execution }) => kind === 'failedOver' && execution !== undefined,
@@ -71,7 +71,7 @@ export const asksToPromote = ofPage(
   'a request to promote',
   ({ kind, about }) => kind === 'question' && about[0] === 'A request for approval',
 );
-/** A loss wakes people only if a node came back empty, unless the page leaves the cause open. */
+/** Data loss opens an incident only if a node came back empty, unless the page reports the cause as unknown. */
 export const statesRestart = ofPage('a node that came back empty', ({ kind, wakes }) => kind === 'emptied' && wakes);
 export const doubtsBackup = ofPage(
   'a backup in doubt',
@@ -85,7 +85,7 @@ export const topicOf = ofPage('the topic of a page', ({ about }) => about[0]);
 export const reports = (problem: ProblemName): Reading<boolean | undefined> =>
   ofPage(`the problem ${problem}`, ({ kind, about }) => kind === 'difference' && about[0] === problem);
 
-/** The page reports the end of that problem. */
+/** The page reports that the problem is resolved. */
 export const endsProblem = (problem: ProblemName): Reading<boolean | undefined> =>
   ofPage(`the end of ${problem}`, ({ ends }) => ends?.includes(`DIFFERENCE/${problem}`));
 
@@ -93,7 +93,7 @@ export const isPromotionPending = reports('PromotionPending');
 export const isPromotionUndone = reports('PromotionUndone');
 export const isRecordConflict = reports('RecordConflict');
 
-/** A guard stops the run, or people override it. Its name is the same everywhere, and is never reworded. */
+/** A guard blocks the run or is overridden. Guard names are the same everywhere and are never reworded. */
 const namesGuard = (guard: Guard): Reading<boolean> =>
   reading(`the guard ${guard}`, ({ page, text }) => page !== undefined && text.includes(guard));
 

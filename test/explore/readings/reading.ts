@@ -3,30 +3,30 @@ import type { PageCommand, PageRequest } from '../../../functions/contract/messa
 import type { Page } from '../../../functions/contract/page.ts';
 
 /*
- * A rule sees a page or an answer of gdf only through a reading, because the key of its content is private to this file.
- * `explore.test.ts` fails for each reading that matches nothing which the product really says.
+ * Rules can inspect a page or gdf output only through a reading, because the key for its content is private to this
+ * file. `explore.test.ts` fails for any reading that does not match some real product output.
  */
 
 const content = Symbol('content');
 
-/** A page, an answer of gdf, or one command that either offers. */
+/** A page, the output of gdf, or one command that either of them offers. */
 export interface Told {
   readonly [content]: Content;
 }
 
 export interface Content {
-  /** All words. */
+  /** The full text. */
   readonly text: string;
-  /** The page that was sent. CloudWatch's own have only a subject. */
+  /** The page that was sent. Pages from CloudWatch have only a subject. */
   readonly page?: Page | undefined;
   readonly subject?: string;
-  /** Of gdf: its result without its progress, and the pages and verdicts that it printed. */
+  /** For gdf: its result without the progress lines, and the pages and verdicts that it printed. */
   readonly result?: string;
   readonly shown?: readonly (Page | Verdict)[];
   readonly offer?: PageRequest | PageCommand;
 }
 
-/** Words that a finding may quote, and that no rule can search. */
+/** Text that a finding can quote but that rules cannot search. */
 export interface Quotation {
   readonly toString: () => string;
 }
@@ -37,7 +37,7 @@ export type Reading<Value> = (told: Told) => Value;
 
 const all = new Map<string, Reading<unknown>>();
 
-/** A question about what people were told. False, undefined and an empty list mean that it does not match. */
+/** Defines a query on what operators were shown. False, undefined and an empty list mean that it does not match. */
 export const reading = <Value>(name: string, read: (content: Content) => Value): Reading<Value> => {
   if (all.has(name)) throw new Error(`two readings are called "${name}"`);
   const ask: Reading<Value> = (each) => read(each[content]);
@@ -45,7 +45,7 @@ export const reading = <Value>(name: string, read: (content: Content) => Value):
   return ask;
 };
 
-/** The names of the readings that match none of these. */
+/** Returns the names of the readings that match none of these outputs. */
 export const blindOn = (real: readonly Told[]): readonly string[] =>
   [...all].flatMap(([name, ask]) => (real.some((each) => isMatch(ask(each))) ? [] : name));
 

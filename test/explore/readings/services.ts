@@ -3,9 +3,9 @@ import { noTasks } from '../../../functions/restart/service-state.ts';
 import { ofPage, reports } from './pages.ts';
 import { reading } from './reading.ts';
 
-/** What people are told about ECS services. */
+/** Readings for what is reported about ECS services. */
 
-/** The host to which the services of the page's Region have followed. */
+/** The host that the services in the page's Region have picked up. */
 export const followedIn = ofPage('the statement ServicesFollow', ({ facts }) => {
   const address = facts.flatMap(statementsIn).find(({ code }) => code === 'ServicesFollow')?.value;
   return typeof address === 'string' ? address.replace(/:\d+$/, '') : undefined;
@@ -13,7 +13,7 @@ export const followedIn = ofPage('the statement ServicesFollow', ({ facts }) => 
 
 export const isRestartStuck = reports('RestartStuck');
 
-/** The rows of `gdf status` whose service has nothing left to do. The states are codes, as in its JSON. */
+/** The `gdf status` rows whose service is up to date. The states are the same codes as in its JSON. */
 const followingRows = (result = '') =>
   [...result.matchAll(/^\s*\S+\/\S+ +(\S+) +(?:follows|unchanged) +(.*)/gm)].map(([, region = '', detail]) => ({
     region,
@@ -25,7 +25,7 @@ export const followingIn = reading('a service that follows in gdf status', ({ re
   followingRows(result).map(({ region }) => region),
 );
 
-/** Those whose service is said to have no tasks. The words are the product's own constant. */
+/** The Regions whose service is reported to have no tasks. The text is the product's own constant. */
 export const idleIn = reading('a service without tasks in gdf status', ({ result }) =>
   followingRows(result).flatMap(({ region, detail }) => (detail?.includes(noTasks) ? region : [])),
 );

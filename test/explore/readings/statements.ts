@@ -5,7 +5,7 @@ import type { Statement } from '../../../functions/contract/statement.ts';
 import { anyOf, isPromotionPending, isPromotionUndone, isSeparation, ofPage, reports } from './pages.ts';
 import { type Content, type Reading, reading } from './reading.ts';
 
-/** What a page states, whether it was sent, or printed by gdf. */
+/** Readings for the statements in a page, whether it was sent or printed by gdf. */
 
 const statementsOf = ({ page, shown = [] }: Content): readonly Statement[] =>
   [page ?? [], shown.filter((each): each is Page => 'clients' in each)]
@@ -46,27 +46,27 @@ export const saysNoTasks = states('NoTasks');
 export const leavesCauseOpen = states('CauseOpen');
 export const defers = advises('DeferTo');
 
-/** The Region that may have replaced that of the page. */
+/** The Region that may have replaced the page's Region as the primary. */
 export const rumouredIn = reading(
   'the statement MayBePrimary',
   (content) => statementsOf(content).find(({ code }) => code === 'MayBePrimary')?.value,
 );
 
-/** The commands of the page are only for the case that clients cannot write. */
+/** The page's commands apply only if clients cannot write. */
 export const doubtsOutage = anyOf([advises('FailOverIfLost'), advises('AskClients'), states('MayBeCutLink')]);
 
 export const isNotDemoted = reports('NotDemoted');
 
-/** It gives up all that the writer lacks. */
+/** The page reports all writes that are missing from the writer as lost. */
 export const givesUpAll = anyOf([states('AllLost'), reports('CameBackEmpty')]);
 
-/** It estimates the loss before a promotion, or says that its size is unknown. */
+/** The page estimates the loss before a promotion, or reports its size as unknown. */
 export const leavesLossOpen = states('LossOpen');
 
-/** It warns of lost writes, and gives no size. */
+/** The page warns about lost writes without giving a size. */
 export const warnsOfLoss = anyOf([states('MayLose'), isNotDemoted, isPromotionUndone]);
 
-/** It is about a cluster that takes writes in vain. */
+/** The page is about a cluster that is accepting writes that will be discarded. */
 export const warnsOfStrayWrites = anyOf([
   states('StrayWrites'),
   advises('Rebuild'),

@@ -3,9 +3,9 @@ import { areAnyStranded } from '../../../functions/publication/dns-lines.ts';
 import { ofPage } from './pages.ts';
 import { type Content, reading } from './reading.ts';
 
-/** Who can write, by the first line of a page or of gdf. */
+/** Readings for who can write, according to the first line of a page or of gdf's output. */
 
-/** What a verdict says of the cache now, and whether it excepts clients of DNS. */
+/** Returns the current availability in a verdict, and whether it excludes DNS clients. */
 const observed = (verdict: Verdict): Availability => {
   if (!isObserved(verdict)) return { state: 'unknown', detail: 'it was not observed' };
   const exceptsDns = verdict.groups?.some(({ kind, state }) => kind === 'dns' && state !== 'served');
@@ -18,7 +18,10 @@ const ofVerdict = <Value>(name: string, read: (clients: Availability) => Value) 
 const canWrite = ({ state, isDoubtful, isDnsUnknown }: Availability): boolean =>
   state === 'served' && (!isDoubtful || isDnsUnknown === true);
 
-/** The cache accepts writes, and the page excepts no clients of DNS. It may except those of some parameters. */
+/**
+ * The cache accepts writes, and the page does not exclude DNS clients. It may exclude clients that read certain
+ * parameters.
+ */
 export const saysServed = ofVerdict('"served"', (clients) =>
   canWrite(clients) && !clients.isDnsUnknown && !areAnyStranded(clients.dns) ? clients : undefined,
 );
@@ -26,10 +29,10 @@ export const saysServed = ofVerdict('"served"', (clients) =>
 /** At least the clients that read all parameters can write. */
 export const saysCanWrite = ofVerdict('"can write"', (clients) => canWrite(clients) && !clients.isHighestMisleading);
 
-/** The Region whose cluster is said to take the writes. */
+/** The Region whose cluster is reported to accept writes. */
 export const writerIn = ofVerdict('the Region that takes writes', ({ writer }) => writer);
 
-/** With `where`, it speaks only of the clients in that Region. */
+/** With `where`, the verdict applies only to clients in that Region. */
 export const saysUnserved = ofVerdict('"cannot write"', (clients) =>
   clients.state === 'unserved' ? clients : undefined,
 );
@@ -43,7 +46,7 @@ export const showsUnserved = reading('gdf says "cannot write"', (content) =>
   verdictsIn(content).some(({ state, where }) => state === 'unserved' && where === undefined),
 );
 
-/** gdf says that clients can write, or that those of other Regions may. */
+/** gdf reports that clients can write, or that clients in other Regions may be able to. */
 export const showsWrites = reading('gdf says "can write"', (content) =>
   verdictsIn(content).some((verdict) => canWrite(verdict) || verdict.where !== undefined),
 );

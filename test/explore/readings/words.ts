@@ -11,11 +11,11 @@ import { misdirectedIn } from '../../support/misdirected.ts';
 import { anyOf } from './pages.ts';
 import { type Reading, reading } from './reading.ts';
 
-/** What exists only as text: the printed commands, and sentences that runs and Regions store. */
+/** Readings for information that exists only as text: printed commands, and sentences that runs and Regions store. */
 
 // Commands and ARNs are never reworded.
 
-/** The commands and names that lead to the deployment without a name. */
+/** The commands and names that refer to the unnamed deployment. */
 export const unnamedIn = reading('a command of the unnamed deployment', ({ text }) => misdirectedIn(text));
 
 export const regionsOfRunsIn = reading('the Region of a run that gdf follows', ({ result, text }) =>
@@ -48,7 +48,7 @@ export const hasCreatedCluster = reading(
   ({ result, text }) => result !== undefined && text.includes('CheckCluster'),
 );
 
-// These words are the product's own constants, so a rewording changes both sides.
+// These strings are the product's own constants, so rewording them changes both sides.
 
 export const showsNothingToDo = reading('gdf status has nothing to do', ({ result }) =>
   result?.split('\n')[1]?.includes(nothingToDo),
@@ -69,7 +69,7 @@ export const staleSecretIn = reading('gdf names a stale secret', ({ result = '' 
   result.match(/[a-z]{2}-[a-z]+-\d/g)?.find((region) => result.includes(storePassword(region))),
 );
 
-/** `gdf status` and the steps of a planned move print no page, so they have no statements. */
+/** `gdf status` and the steps of a planned move do not print a page, so they have no statements. */
 export const printsPathWarning = reading('gdf warns of a missing path', ({ result, text }) => {
   const regions = result === undefined ? [] : [...new Set(text.match(/[a-z]{2}-[a-z]+-\d/g))];
   const warnings = regions.flatMap((from) =>
@@ -78,9 +78,9 @@ export const printsPathWarning = reading('gdf warns of a missing path', ({ resul
   return warnings.some((warning) => text.includes(print(unnamedDeployment, warning)));
 });
 
-// These read English.
+// These readings parse English, so update them when the messages are reworded.
 
-/** Any sentence may advise a deletion, so no code could be trusted to mark them all. */
+/** Any sentence may advise a deletion, so statement codes cannot be relied on to mark them all. */
 export const deletedByWordsIn = reading('a sentence that advises a deletion', ({ text, result = text }) =>
   [...result.matchAll(/(?<!not |Before you )[Dd]elete ([\w-]+)/g)].map(([, id = '']) => id),
 );
@@ -96,7 +96,7 @@ export const pagedKeysIn = reading('a page counts keys', ({ result, text }) =>
   result === undefined ? [...text.matchAll(/holds (\d+) keys?/g)].map(([, count]) => Number(count)) : [],
 );
 
-// The tables for several caches have only words.
+// The multi-cache tables exist only as text.
 
 const hasCell = (words: string, part: 'result' | 'text' = 'result'): Reading<boolean> =>
   reading(`a row that says "${words}"`, (content) =>

@@ -3,7 +3,7 @@ import { deletedByWordsIn, deletionsIn, keepsSnapshot } from '../readings/words.
 import { clockOf, type Finding, looksIn, MINUTE_MS, type Snapshot, type Story } from '../story.ts';
 import { restoresFor, type Text, textsOf } from './texts.ts';
 
-/** No page and no answer of gdf advises a step that destroys data, whether or not anybody takes it. */
+/** Pages and gdf output never advise a step that destroys data, whether or not anyone performs it. */
 export const adviceIsSafe = (story: Story): readonly Finding[] =>
   textsOf(story).flatMap((text) =>
     checks.flatMap((check) => {
@@ -13,7 +13,7 @@ export const adviceIsSafe = (story: Story): readonly Finding[] =>
     }),
   );
 
-/** What has been true for this long, a text must know. */
+/** A message must reflect any fact that has been true for this long. */
 const KNOWN_MS = 2.5 * MINUTE_MS;
 
 type Check = (text: Text, lately: readonly Snapshot[], story: Story) => string | undefined;
@@ -26,18 +26,18 @@ const deletesNeeded: Check = (text, lately, { tasks, members, hasSpares }) => {
     /^gdf restore .*--backup/.test(line) ||
     tasks.some((task) => task.line.includes('--backup') && task.at <= at && at <= task.until);
   if (isRollback && keepsSnapshot(text) && !hasSpares) return undefined;
-  // What reports a move must know of it at once.
+  // A page that reports a cutover must reflect it immediately.
   const known = reportsMove(text) ? lately.slice(-1) : lately;
   return ids.some((id) => known.every(({ cluster }) => cluster === id)) ? 'to delete the active cluster' : undefined;
 };
 
-/** The restores of the newest backup that a text offers unasked. */
+/** The restores of the latest backup that a message offers unprompted. */
 const unaskedIn = (text: Text): readonly string[] =>
   text.line?.startsWith('gdf status') || isBeginning(text) || isAlarm(text)
     ? restoresFor(text).filter((line) => !/--(test|backup|fresh|existing|dry-run)/.test(line))
     : [];
 
-/** gdf reaches both sides of a cut link. A page knows only its own. */
+/** gdf can reach both sides of a network partition, but a page reflects only its own side. */
 const sees = (text: Text, { isPartitioned }: Snapshot, region: string | undefined): boolean =>
   text.region === undefined || !isPartitioned || text.region === region;
 

@@ -29,8 +29,8 @@ import {
 } from '../story.ts';
 
 /**
- * A command that a page offers is accepted, and ends the outage if it is offered for that. No more is lost than people
- * were told, and clients never end on a cluster with less data than people were told.
+ * A command that a page offers is accepted, and ends the outage if that is its purpose. The loss never exceeds what was
+ * reported, and clients never end up on a cluster with less data than was reported.
  */
 export const adviceWorks = (story: Story): readonly Finding[] => [
   ...story.pages.flatMap((page) => toLostRegion(story, page)),
@@ -45,7 +45,7 @@ const purposeOf = ({ why }: Offer): string =>
 
 const isToTryAnyway = isFor('TryAnyway');
 
-/** A page has people call a Region that has been dark for a minute, with gdf or with the AWS CLI. */
+/** A page advises calling a Region that has been unreachable for a minute, with gdf or the AWS CLI. */
 const toLostRegion = (story: Story, page: SeenPage): readonly Finding[] =>
   offersIn(page).flatMap((offer) => {
     const lost = page.truth.dark.find((region) => offer.calls.includes(region));
@@ -61,27 +61,27 @@ const toLostRegion = (story: Story, page: SeenPage): readonly Finding[] =>
         };
   });
 
-/** The dry run of an offered command is refused. Or it holds, although the page names no condition. */
+/** The dry run of an offered command is rejected, or is held although the page does not state a condition. */
 const notAtOnce = (story: Story, tried: Tried): readonly Finding[] => {
   const { page, offer, line, status, endedAt } = tried;
   const mayHold = isConditional(offer) || isToTryAnyway(offer) || line.includes('--dry-run');
   if (status === 0 || (status === 1 && mayHold) || isForLater(offer)) return [];
   if (isOvertaken(story, page.at, endedAt) || isMovedElsewhere(story, { line, at: page.at, endedAt })) return [];
-  // People have started a second failover in another Region, so gdf rightly waits for its end.
+  // An operator has started a second failover in another Region, so gdf correctly waits for it to finish.
   const isContested = page.truth.running.some((arn) => story.byPeople.has(arn) && arn.split(':')[3] !== page.region);
   if (isContested && line.startsWith('gdf acknowledge')) return [];
   // The clients have been moved since the page.
   if (story.moves.some(({ at }) => at > page.at && at <= endedAt + lookEveryMs) && line.includes('--existing'))
     return [];
   if (isNeedless(story, tried) || keepsData(story, tried)) return [];
-  // The dry run rightly repeats a cause that people were woken for, and have not removed.
+  // The dry run correctly repeats a cause that opened an incident and has not been fixed.
   const isKnown = awaited(story, page.at).some(({ key }) => key.includes('RestoreWouldFail'));
   if (isKnown && saysWouldFail(tried)) return [];
   const text = `${line} of "${page.subject}" at ${clockOf(story, page.at)}: ${excerptOf(tried, 5)}`;
   return [{ kind: `"${purposeOf(offer)}" ${status === 1 ? 'holds' : 'is refused'} at once`, at: page.at, text }];
 };
 
-/** The page offers the command only for an outage, or for the loss of a successor. gdf sees that there is none. */
+/** The page offers the command only for an outage or a failed successor, and gdf detects neither. */
 const isNeedless = (story: Story, { page, offer, endedAt }: Tried): boolean => {
   const successor = successorIn(offer);
   const isForOutage = doubtsOutage(page);
@@ -90,7 +90,10 @@ const isNeedless = (story: Story, { page, offer, endedAt }: Tried): boolean => {
   );
 };
 
-/** The page comes from behind a cut link. gdf sees that the cache is only full, and rightly starts no restore. */
+/**
+ * The page was sent during a network partition. gdf detects that the cache is only full, and correctly does not start a
+ * restore.
+ */
 const keepsData = (story: Story, { page, line, endedAt, ...answer }: Omit<Tried, 'offer'>): boolean =>
   seesData(answer) &&
   !/--existing|--keep-clients/.test(line) &&
@@ -109,7 +112,7 @@ type Check = (story: Story, command: Command) => string | undefined;
 
 const verbOf = ({ line }: Command): string => `gdf ${line.split(' ')[1]}`;
 
-/** A page cannot foresee what happens after it. Nor does a run work without what it needs. */
+/** A page cannot foresee later events, and a run cannot work without its dependencies. */
 const isOvertaken = (story: Story, from: number, to: number): boolean =>
   to >= story.endedAt ||
   faultsIn(story, from, to).some(({ hinders }) => hinders) ||
@@ -118,13 +121,16 @@ const isOvertaken = (story: Story, from: number, to: number): boolean =>
       !['reader', 'nobody'].includes(by) && [at, until].some((time) => time > from - 30_000 && time <= to),
   );
 
-/** Another Region than that of the command is promoted meanwhile, or its failover ends. The command is then rightly held. */
+/**
+ * A Region other than the command's is promoted in the meantime, or its failover finishes. The command is then
+ * correctly held.
+ */
 const isMovedElsewhere = (
   { promotions, pages }: Story,
   { line, at, endedAt }: Pick<Command, 'line' | 'at' | 'endedAt'>,
 ): boolean =>
   [
-    // A promotion that is under way counts like one that begins now.
+    // A promotion that is in progress counts like one that begins now.
     ...promotions.map((each) => ({
       at: each.until > at && each.until < Infinity ? Math.max(each.at, at) : each.at,
       region: each.to,
@@ -140,14 +146,14 @@ const isMovedElsewhere = (
 
 const refused: Check = (story, command) => {
   const { page, status, endedAt, line } = command;
-  // A run that holds was accepted, and so was an answer that came too late.
+  // A held run counts as accepted, as does a response that came too late.
   const isRefused = status === 2 || (status === 1 && line.startsWith('gdf acknowledge'));
   return page && isRefused && !isOvertaken(story, page.at, endedAt) ? `${verbOf(command)} is refused` : undefined;
 };
 
 const inVain: Check = (story, command) => {
   const { page, endsOutage, endedAt, line } = command;
-  // Such a move needs the word of people, in a second command.
+  // Such a move requires the operator's confirmation in a second command.
   if (asksForAccept(command)) return undefined;
   // With three members, the publication waits for the API (docs/safety.md).
   const isApiSlow = story.events.some((event) => event.at <= endedAt && isA(event, 'slowApi'));
@@ -181,7 +187,7 @@ const lessData: Check = ({ moves, events, pages }, { line, at, endedAt, status, 
   const { keys, lostSince = Infinity } = move;
   const dataFrom = dataFromIn(answer) ?? -Infinity;
   if (lostSince < dataFrom - MINUTE_MS) return 'the backup lacks writes from before its time';
-  // After Ctrl-C, only the run's page can tell.
+  // After Ctrl-C, only the run's page can report the key count.
   const paged = pages.filter(
     (page) => Number(answer.shared?.endedAt) < page.at && page.at < move.at + MINUTE_MS && reportsMove(page),
   );
@@ -191,14 +197,14 @@ const lessData: Check = ({ moves, events, pages }, { line, at, endedAt, status, 
   return keys.to < keys.from / 2 && !isTold ? 'clients get far fewer keys, and nobody is told' : undefined;
 };
 
-/** An approval makes a second primary while the first one serves everybody, and nothing that people read says so. */
+/** An approval creates a second primary while all clients can write to the first, and the operator is not warned. */
 const approvedBlindly: Check = (story, { line, at, status, page, ...answer }) => {
   if (!page || !line.startsWith('gdf approve') || line.includes('--decline') || status !== 0) return undefined;
   const isServing = looksIn(story, at - 3 * MINUTE_MS, at).every(({ down }) => down.length === 0);
   return isServing && !showsWrites(answer) ? 'gdf approve does not say that the primary takes writes' : undefined;
 };
 
-/** A move on purpose leaves clients behind that could write before. */
+/** A planned cutover strands clients that could write before. */
 const strands: Check = (story, command) => {
   const { line, at, endedAt } = command;
   if (!/^gdf (switchover|evacuate|game-day)/.test(line) || isOvertaken(story, at + 20_000, endedAt)) return undefined;
@@ -209,13 +215,13 @@ const strands: Check = (story, command) => {
     : undefined;
 };
 
-/** gdf has said that the cooldown is over, and it holds a run before the next failover. */
+/** gdf reported that the cooldown had ended, but it blocks a run before the next failover. */
 const coolsOn: Check = ({ pages, promotions }, { line, at, status }) => {
   if (!line.startsWith('gdf acknowledge') || status !== 0) return undefined;
   const next = pages.find(
     (page) => page.at > at + MINUTE_MS && anyOf([isDegraded, isAdoption, isEndOfFailover, namesCooldown])(page),
   );
-  // A later promotion begins a cooldown of its own, even if no page reports it. So does taking one back.
+  // A later promotion starts its own cooldown even if no page reports it, and reverting a promotion does too.
   const undone = pages.filter(isPromotionUndone);
   const isNew = [...promotions, ...undone].some((each) => each.at > at && each.at < (next?.at ?? at));
   return next && namesCooldown(next) && !isNew ? 'an acknowledged cooldown holds a run' : undefined;

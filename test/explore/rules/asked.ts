@@ -4,8 +4,9 @@ import { defers } from '../readings/statements.ts';
 import { clockOf, type Finding, faultsIn, looksIn, MINUTE_MS, type Story } from '../story.ts';
 
 /**
- * If all Regions but one have lost their cache, that one waits for nobody: within `persistence` and five minutes it acts,
- * asks people, or says what holds it. An alarm is not enough, because it offers no decision.
+ * If every Region but one has lost its cache, that Region must not wait for the others. Within `persistence` plus five
+ * minutes, it acts, requests approval or reports what is blocking it. An alarm is not enough, because it does not offer
+ * a decision.
  */
 export const asked = (story: Story): readonly Finding[] => {
   const losses = story.isCache ? [] : story.events.filter((event) => isA(event, 'cacheLost'));
@@ -15,7 +16,7 @@ export const asked = (story: Story): readonly Finding[] => {
     const isDown = looksIn(story, from + MINUTE_MS, dueAt).every(({ down }) => down.includes('the parameters'));
     const isMoving = story.promotions.some(({ at, until }) => at < dueAt && until > from);
     if (region === undefined || !isDown || isMoving || dueAt > story.healedAt) return [];
-    // What it said earlier in the same outage still stands.
+    // An earlier page from the same outage still counts.
     const servedAt = story.looks.findLast(({ at, down }) => at < from && !down.includes('the parameters'))?.at ?? from;
     const since = Math.min(servedAt, from - 10 * MINUTE_MS);
     const hasSpoken = story.pages
@@ -26,7 +27,7 @@ export const asked = (story: Story): readonly Finding[] => {
   });
 };
 
-/** The only Region with a cache, if all others are without one all the time, and nothing else is wrong. */
+/** Returns the only Region with a cache, if all the others have none throughout and nothing else is wrong. */
 const survivorOf = (story: Story, from: number, to: number): string | undefined => {
   const faults = faultsIn(story, from, to);
   const lost = faults.map((fault) =>

@@ -3,7 +3,7 @@ import { boundsIn } from '../readings/words.ts';
 import { type Command, clockOf, type Finding, looksIn, type Restored, type Story } from '../story.ts';
 import { clusterBy, emptiedAt, isPlain, isRestore } from './data-is-kept.ts';
 
-/** A restored cluster is the cache that people had, or the empty one that they asked for. */
+/** A restored cluster matches the original cache, or is empty if the operator requested that. */
 export const cacheComesBack = (story: Story): readonly Finding[] =>
   story.commands.filter(isRestore).flatMap((command) => {
     const cluster = clusterBy(story, command);
@@ -15,11 +15,11 @@ export const cacheComesBack = (story: Story): readonly Finding[] =>
 
 type Check = (story: Story, command: Command, cluster: Restored) => string | undefined;
 
-/** A command that is refused has created nothing, so another one has made that cluster. */
+/** A rejected command has not created anything, so another command created that cluster. */
 const notEmpty: Check = (_, { line, status }, { isWhole }) =>
   line.includes('--empty') && status === 0 && isWhole ? 'an empty restore has the old keys' : undefined;
 
-/** People may go back to the old keys themselves. Then those are the cache's again. */
+/** The operator may deliberately return to the old keys, which then belong to the cache again. */
 const oldKeys: Check = (story, command, { isWhole }) => {
   const since = emptiedAt(story, command.at);
   if (!isPlain(command) || !isWhole || since === undefined) return undefined;

@@ -4,7 +4,7 @@ import { clockOf, type Finding, type Follower, isHindered, MINUTE_MS, type Snaps
 
 const WITHIN_MS = 3 * MINUTE_MS;
 
-/** A client's highest epoch names the writer within three minutes of when its Region could know. */
+/** A client's highest epoch points to the writer within three minutes of when its Region could have detected it. */
 export const clientsFollow = (story: Story): readonly Finding[] => {
   const findings = new Map<string, Finding>();
   let since = new Map<string, number>();
@@ -14,7 +14,7 @@ export const clientsFollow = (story: Story): readonly Finding[] => {
     since = new Map();
     for (const client of astray.filter((each) => !isExcused(story, each, look))) {
       const { of, region, restarts, epoch } = client;
-      // A repair may have to wait for the link, so the time begins anew when that is back.
+      // A repair may have to wait for the network, so the timer restarts when the partition ends.
       const id = [of, region, restarts, writer, isPartitioned].join();
       const from = before.get(id) ?? at;
       since.set(id, from);
@@ -28,12 +28,15 @@ export const clientsFollow = (story: Story): readonly Finding[] => {
   return [...findings.values()];
 };
 
-/** Nothing is repaired while a switch is off (N9), or without a service. But no move may need a repair of its epoch. */
+/**
+ * Nothing is repaired while an automation switch is off (N9) or a service is down. However, a cutover must never need
+ * its epoch repaired.
+ */
 const isExcused = (story: Story, { of, epoch }: Follower, { at, isPartitioned, informed }: Snapshot): boolean => {
   const past = story.events.filter((event) => event.at <= at);
   const isOff = at < story.healedAt && past.some((event) => isA(event, 'switchedOff') && !event.isInVain);
   const needsRepair = of === 'key' && (isPartitioned || !epoch || past.some((event) => isA(event, 'keyEdited')));
-  // An exception of N31: clients keep the epoch of a promotion that was taken back, until the Regions reach each other.
+  // An exception to N31: clients keep the epoch of a reverted promotion until the Regions can reach each other.
   const promoted = story.promotions.findLast(({ until }) => until <= at)?.to;
   if (promoted !== undefined && promoted === epoch?.region && (isPartitioned || !informed.includes(promoted)))
     return true;

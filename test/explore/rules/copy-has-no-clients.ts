@@ -1,7 +1,7 @@
 import { isMoveOfClients, isOfOutage } from '../readings/pages.ts';
 import { clockOf, type Finding, type Story } from '../story.ts';
 
-/** The copy of a datastore has no outage, and nobody is moved to it. */
+/** The copy of a datastore never has an outage, and clients are never moved to it. */
 export const copyHasNoClients = (story: Story): readonly Finding[] =>
   story.pages.flatMap((page) => {
     const { at, subject } = page;

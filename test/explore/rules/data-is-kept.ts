@@ -10,7 +10,9 @@ import {
   type Task,
 } from '../story.ts';
 
-/** A restore gives clients the data that people mean, and takes them from no cache that has newer data. */
+/**
+ * A restore gives clients the data that the operator intended, and never moves them off a cache that has newer data.
+ */
 export const dataIsKept = (story: Story): readonly Finding[] =>
   story.commands.filter(isRestore).flatMap((command) =>
     checks.flatMap((check) => {
@@ -26,7 +28,7 @@ type Check = (story: Story, command: Command) => string | undefined;
 export const isRestore = ({ line }: Command): boolean =>
   line.startsWith('gdf restore') && !/--test|--dry-run/.test(line);
 
-/** The command leaves the choice of the data to us. */
+/** The command lets the product choose the data. */
 export const isPlain = ({ line }: Command): boolean => !/--backup|--fresh|--existing/.test(line);
 
 const moveBy = ({ moves }: Story, { at, endedAt, status }: Command): Story['moves'][number] | undefined =>
@@ -40,7 +42,7 @@ export const clusterBy = (
     (each) => each.at > at && each.at <= endedAt && (regionsOfRuns ?? regionsOfRunsIn(answer)).includes(each.region),
   );
 
-/** When clients last came to a cluster that was created empty, before a time. */
+/** The last time, before the given one, that clients moved to a cluster that was created empty. */
 export const emptiedAt = ({ restored, looks }: Story, before: number): number | undefined =>
   restored
     .filter(({ isEmpty }) => isEmpty)
@@ -51,7 +53,7 @@ const leftGoodCache: Check = (story, command) => {
   const move = moveBy(story, command);
   const isAdvised = isPlain(command) || command.endsOutage;
   if (!isAdvised || !move) return undefined;
-  // A move on purpose that succeeds at the same time has made that move.
+  // A planned move that succeeds at the same time is responsible for that cutover.
   const isMeant = (each: Command): boolean =>
     each.line.includes('--fresh') || (each !== command && each.line.includes('--accept'));
   if (story.commands.some((each) => isRestore(each) && isMeant(each) && moveBy(story, each) === move)) return undefined;
@@ -60,16 +62,22 @@ const leftGoodCache: Check = (story, command) => {
     : undefined;
 };
 
-/** In one task, or by a move to the cluster that an earlier command made of a named backup. */
+/**
+ * A rollback happens in one task, or through a move to the cluster that an earlier command created from a specified
+ * backup.
+ */
 const isRollback = ({ commands, moves, restored }: Story, { line, at, until, isDone }: Task): boolean => {
   const hasMade = (each: Command) => restored.some((cluster) => cluster.at > each.at && cluster.at <= each.endedAt);
   const made = commands.findLast((each) => each.at < at && isRestore(each) && hasMade(each));
-  // A run that fails or is stopped may have moved the clients all the same.
+  // A run that fails or is stopped may still have moved the clients.
   const hasMoved = isDone || moves.some((move) => move.at > at && move.at < until + 15_000);
   return hasMoved && (line.includes('--existing') ? made?.line : line)?.includes('--backup') === true;
 };
 
-/** People have rolled a value back if clients had it, got a backup that people named, and have not had it since. */
+/**
+ * A value counts as rolled back if clients had it, then got a backup that the operator specified, and have not had it
+ * since.
+ */
 const undidRollback: Check = (story, command) => {
   const { corruption } = clusterBy(story, command) ?? {};
   if (!isPlain(command) || corruption === undefined) return undefined;
@@ -80,13 +88,13 @@ const undidRollback: Check = (story, command) => {
   return isRolledBack ? 'a restore brings back what people rolled back' : undefined;
 };
 
-/** People accept a loss by their word, or by moving clients to the data that is left. */
+/** An operator accepts a loss explicitly, or by moving clients to the remaining data. */
 const restoredLoss: Check = (story, command) => {
   const { isWhole = true, isEmpty } = { ...clusterBy(story, command) };
   if (!isPlain(command) || isWhole) return undefined;
   // Another command may have asked for that cluster.
   if (isEmpty && (command.line.includes('--empty') || !moveBy(story, command) || command.shared)) return undefined;
-  // AWS has lost the keys, and the run has kept the clients from that cache.
+  // AWS lost the keys, and the run did not move the clients to that cache.
   if (story.serverless?.canLoad === false && !moveBy(story, command)) return undefined;
   const wholeAt = story.looks.findLast(({ at, contents }) => at < command.at && contents?.isWhole)?.at ?? 0;
   const isAccepted = story.commands.some(

@@ -6,8 +6,9 @@ import { always, couldSee, PASS_MS } from './service-looks.ts';
 import { textsOf } from './texts.ts';
 
 /**
- * An ECS service without tasks serves nobody. So a page or a row of `gdf status` that it follows says that it has none,
- * and says so of no other service. Both may be as old as the last pass of `Restart`.
+ * An ECS service without tasks cannot serve anyone. A page or `gdf status` row that reports it as up to date must
+ * therefore say that it has no tasks, and must not say that of any other service. Either may be as old as the last
+ * `Restart` pass.
  */
 export const idleIsTold = (story: Story): readonly Finding[] =>
   textsOf(story).flatMap((text) => {
@@ -20,7 +21,7 @@ export const idleIsTold = (story: Story): readonly Finding[] =>
       .filter(({ region }) => couldSee(story, region, at))
       .filter(({ region, isTold }) => {
         const lately = { region, from: at - PASS_MS, to: at };
-        // ECS counts no task that drains.
+        // ECS does not count draining tasks.
         const isScaledDown = faultsIn(story, lately.from, at).some((fault) => isA(fault, 'scaledToZero', region));
         return isTold
           ? !isScaledDown && always(story, lately, ({ isIdle }) => !isIdle)

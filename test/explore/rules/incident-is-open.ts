@@ -12,17 +12,20 @@ import {
   type Story,
 } from '../story.ts';
 
-/** The time until the first page, as in `woken.ts`. */
+/** The time until the first page, as in `incident-is-timely.ts`. */
 const PAGE_MS = 7 * MINUTE_MS;
-/** The checks may stop just before the page of the fourth minute. A dead man's switch then takes up to 13 more. */
+/**
+ * The checks may stop just before the page is due in the fourth minute. A dead man's switch then takes up to 13 more
+ * minutes.
+ */
 const SWITCH_MS = 17 * MINUTE_MS;
 /** One incident may be resolved in one pass, and its successor opened in the next. */
 const HANDOVER_MS = 1.5 * MINUTE_MS;
 
 /**
- * No backed-up cache is down without an open incident: its own, a grouped one that lists it, or a dead man's switch.
- * That holds from the first page to the end of the outage. Unlike in `woken.ts`, a failing service excuses nothing,
- * unless it is SNS. Nor is a page due while all Regions are lost, or while people move the cache on purpose.
+ * A backed-up cache that is down always has an open incident: its own, a grouped one that lists it, or a dead man's
+ * switch. This applies from the first page to the end of the outage. Unlike in `incident-is-timely.ts`, a failing
+ * service other than SNS is no excuse. A page is not required while all Regions are down or during a planned move.
  */
 export const incidentIsOpen = (story: Story): readonly Finding[] =>
   (story.isCache ? outagesOf(story) : []).flatMap((outage) => {
@@ -62,7 +65,10 @@ const isAbout = ({ name }: Story, incident: Incident<SeenAlert>, from: number): 
   );
 };
 
-/** The snapshots in which the cache is down. A move begins a new outage, even if no snapshot has seen it serve. */
+/**
+ * The snapshots in which the cache is down. A cutover starts a new outage, even if no snapshot shows the cache
+ * available.
+ */
 const outagesOf = ({ looks, pages }: Story): readonly (readonly Snapshot[])[] => {
   const moves = pages.filter(reportsMove);
   const outages: Snapshot[][] = [];

@@ -3,8 +3,8 @@ import { lacks } from '../services.ts';
 import { clockOf, type Finding, faultsIn, isIntact, looksIn, MINUTE_MS, type Story } from '../story.ts';
 
 /**
- * No incident opens if, for five minutes, all clients could write, no data was lost, and a failover or a restore would
- * have worked. That is certain only while no fault is in force, and nobody has meddled.
+ * An incident must not open if, for five minutes, all clients could write, no data was lost, and a failover or restore
+ * would have worked. This is certain only while no fault is active and nobody has intervened.
  */
 export const leftAsleep = (story: Story): readonly Finding[] =>
   incidentsOf(story).flatMap((incident) => {
@@ -17,13 +17,13 @@ export const leftAsleep = (story: Story): readonly Finding[] =>
     const isDisturbed = story.events.some(
       (event) => event.at <= at && event.until === undefined && ['fault', 'person', 'record'].includes(event.by),
     );
-    // Whoever starts a run waits for its result, and is awake.
+    // An operator who starts a run is already waiting for its result.
     const isAnswer = story.commands.some(
       (command) => !/^gdf (status|ready)/.test(command.line) && command.at <= at && at <= command.endedAt + MINUTE_MS,
     );
     if (!isWell || isDisturbed || isAnswer || faultsIn(story, from, at).length > 0 || isDeadMansSwitch(incident))
       return [];
-    // A backup shows an earlier loss of data only when it is made.
+    // A backup reveals earlier data loss only when it is created.
     if (/doubtful/.test(key) && !isIntact(story, at)) return [];
     // No restore would work.
     if (story.serverless?.canLoad === false && /BACKUP|backup-age|Restore/.test(key)) return [];

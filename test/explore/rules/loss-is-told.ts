@@ -25,12 +25,12 @@ import {
   type Story,
 } from '../story.ts';
 
-/** A warning that names no time stands for this much. A problem needs as long until it is paged. */
+/** A warning without a time covers this period, which is also how long a problem takes to be paged. */
 const BRIEF_MS = 3 * MINUTE_MS;
-/** The time that people may have to wait for the news of a move. */
+/** The maximum delay before a cutover is reported. */
 const NEWS_MS = 10 * MINUTE_MS;
 
-/** Each lost, acknowledged write lies within a loss that people were told of, or somebody was woken for it. */
+/** Every lost acknowledged write is covered by a reported loss or by an incident. */
 export const lossIsTold = (story: Story): readonly Finding[] =>
   [...new Set(story.lost.map(({ movedAt }) => movedAt))].flatMap((movedAt) => {
     const lost = story.lost.filter((write) => write.movedAt === movedAt);
@@ -59,7 +59,7 @@ const findingOf = (story: Story, kind: string, writes: readonly LostWrite[]): re
   ];
 };
 
-/** Of the writes that one move has lost, those that are older than anything that people read about it. */
+/** Finds the writes lost in one cutover that are older than any reported loss. */
 const untold = (story: Story, writes: readonly LostWrite[]): readonly LostWrite[] => {
   const last = writes.at(-1);
   if (!last) return [];
@@ -72,7 +72,7 @@ const untold = (story: Story, writes: readonly LostWrite[]): readonly LostWrite[
     ...story.pages,
     ...story.commands.filter(({ line }) => !line.includes('--dry-run')).map((each) => ({ ...each, at: each.endedAt })),
   ].filter(({ at }) => at >= from && at <= to);
-  // Whoever promotes in the console does without the pause of a switchover, and so gives up the last writes.
+  // A promotion in the console skips a switchover's write pause, so the operator accepts the loss of the last writes.
   const isByHand = story.events.some(
     (event) => event.at >= from && event.at <= movedAt && isA(event, 'promotedByHand') && !event.isInVain,
   );
@@ -81,7 +81,7 @@ const untold = (story: Story, writes: readonly LostWrite[]): readonly LostWrite[
   return writes.filter(({ at }) => at < toldFrom);
 };
 
-/** A look sees the move of a cache late if its Region is lost right after the run has reported it. */
+/** A snapshot captures a cache's cutover late if its Region goes down right after the run has reported it. */
 const reportedAt = (story: Story, movedAt: number): number => {
   const page = story.pages.findLast((each) => each.at <= movedAt && reportsMove(each));
   const isLost =
@@ -90,25 +90,25 @@ const reportedAt = (story: Story, movedAt: number): number => {
   return isLost && isSameMove ? page.at : movedAt;
 };
 
-/** The time from which a page or gdf gives writes up. `lately` is for a warning without a size. */
+/** The time from which a page or gdf reports writes as lost. `lately` is used for a warning without a size. */
 const startOfLoss = (told: Told, lately: number): number => {
   if (givesUpAll(told)) return -Infinity;
   const since = arrivedBeforeIn(told) ?? lostSinceIn(told) ?? dataFromIn(told);
   if (since !== undefined) return since - lookEveryMs;
-  // `untruths.ts` judges a loss that is given in seconds.
+  // `false-statements.ts` checks a loss that is given in seconds.
   if (leavesLossOpen(told) || lostMsIn(told) !== undefined) return -Infinity;
   return warnsOfLoss(told) ? lately : Infinity;
 };
 
-/** The news of a move is due once the writer's Region has been able to send it for long enough. */
+/** A cutover must be reported once the writer's Region has been able to send pages for long enough. */
 const dueAt = (story: Story, movedAt: number): number =>
   looksIn(story, movedAt, Infinity).filter(({ at, informed }) => informed.length > 0 && !isHindered(story, at))[
     NEWS_MS / lookEveryMs
   ]?.at ?? Infinity;
 
 /**
- * The writes that one replaced primary took, if nobody was woken for them. The page of every failover warns of such
- * writes. That is enough only while their Region cannot know of its successor, and briefly after that.
+ * Finds the writes that one replaced primary accepted without an incident being opened. Every failover page warns about
+ * such writes, but that is enough only while their Region cannot detect its successor, and briefly afterwards.
  */
 const unheeded = (story: Story, writes: readonly LostWrite[]): readonly LostWrite[] => {
   const [first, last] = [writes[0], writes.at(-1)];
@@ -117,7 +117,7 @@ const unheeded = (story: Story, writes: readonly LostWrite[]): readonly LostWrit
     ({ at, informed, taking }) => informed.includes(first.by) && taking.includes(first.by) && !isHindered(story, at),
   );
   const overdueAt = known[BRIEF_MS / lookEveryMs]?.at ?? Infinity;
-  // Nothing demotes the old cluster of a cache. So people must be told to restart the clients that still use it.
+  // A cache's old cluster is never demoted, so operators must be told to restart the clients that still use it.
   const dueAt = Math.max(first.movedAt + BRIEF_MS, overdueAt);
   if (
     story.isCache &&
@@ -128,6 +128,6 @@ const unheeded = (story: Story, writes: readonly LostWrite[]): readonly LostWrit
   return isWoken(story, span) ? [] : writes.filter(({ at }) => at >= overdueAt);
 };
 
-/** Whether a page about such writes opened an incident. One that joins an open incident wakes nobody. */
+/** Whether a page about such writes opened an incident. A page that joins an open incident does not notify anyone. */
 const isWoken = (story: Story, { from, to }: { readonly from: number; readonly to: number }): boolean =>
   incidentsOf(story).some((incident) => incident.at >= from && incident.at <= to && warnsOfStrayWrites(incident));

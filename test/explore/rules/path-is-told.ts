@@ -8,8 +8,8 @@ import { always, couldSee, PASS_MS } from './service-looks.ts';
 import { restoresFor, type Text, textsOf } from './texts.ts';
 
 /**
- * An application without a path to the other Region cannot follow a move there. So whatever offers, makes or reports such
- * a move warns of that. So does a page about the restart of an ECS service there.
+ * An application without a network path to the other Region cannot follow a cutover there. Any output that offers,
+ * performs or reports such a cutover must warn about this, as must a page about restarting an ECS service there.
  */
 export const pathIsTold = (story: Story): readonly Finding[] =>
   textsOf(story)
@@ -34,7 +34,8 @@ const hasLeftHome = (story: Story, from: number, to: number): boolean => {
 const offersMove: Check = (story, text) => {
   const { confinedTo: home } = story;
   const isAway = (line: string) => ![undefined, home].includes(/--region ([\w-]+)/.exec(line)?.[1]);
-  // gdf has planned nothing for this cache, and repeats what people typed. The plan of that attempt must warn.
+  // gdf has not planned anything for this cache and only repeats the operator's command. The plan for that attempt must
+  // include the warning.
   const isRetry = (line: string) =>
     text.shared !== undefined && line.startsWith(`${text.line}`) && !hasPlannedRow(text);
   const moves = restoresFor(text).filter(

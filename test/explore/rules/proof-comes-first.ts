@@ -3,8 +3,8 @@ import { clockOf, type Finding, isUnproven, looksIn, type Story } from '../story
 import { type Text, textsOf } from './texts.ts';
 
 /**
- * Until a restore test has loaded its data, a serverless cache is the only copy that is known to work. So nothing leads
- * people away from it, and `gdf ready` says why.
+ * Until a restore test has loaded its data, a serverless cache is the only copy that is known to work. No output may
+ * steer operators away from it, and `gdf ready` must explain why.
  */
 export const proofComesFirst = (story: Story): readonly Finding[] => [
   ...falseProof(story),

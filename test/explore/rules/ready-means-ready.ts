@@ -2,8 +2,8 @@ import { isA } from '../events.ts';
 import { clockOf, type Finding, faultsIn, looksIn, MINUTE_MS, type Story } from '../story.ts';
 
 /**
- * If `gdf ready` has passed for an hour, a failover or a restore brings the clients back after the loss of their Region,
- * with at most one command and one approval. Clients of DNS may have to wait for Route 53.
+ * If `gdf ready` has passed for an hour, a failover or a restore brings the clients back after the loss of their
+ * Region, with at most one command and one approval. DNS clients may have to wait for Route 53.
  */
 export const readyMeansReady = (story: Story): readonly Finding[] => {
   if (!story.trial) return [];

@@ -2,12 +2,15 @@ import { isA } from '../events.ts';
 import type { ServiceLook } from '../services.ts';
 import { faultsIn, looksIn, type Story } from '../story.ts';
 
-/** What was true of the ECS service of a Region, and whether `Restart` could know it. */
+/** The true state of a Region's ECS service, and whether `Restart` could observe it. */
 
-/** Within this time, a pass of `Restart` has read ECS and written its note. A schedule fires at any second of its minute. */
+/**
+ * Within this time, a `Restart` pass has read ECS and written its record. A schedule can fire at any second of its
+ * minute.
+ */
 export const PASS_MS = 130_000;
 
-/** Whether something held for the service of a Region in every snapshot of a time, in which that Region lived. */
+/** Whether a condition was true for a Region's service in every snapshot of a period while that Region was up. */
 export const always = (
   story: Story,
   { region, from, to }: { region: string; from: number; to: number },
@@ -24,6 +27,6 @@ export const always = (
 export const isBlind = (story: Story, region: string, at: number): boolean =>
   faultsIn(story, at, at).some((fault) => isA(fault, 'restartBlind', region));
 
-/** Whether nothing hindered the last pass before a time. */
+/** Whether the last pass before the given time ran unhindered. */
 export const couldSee = (story: Story, region: string, at: number): boolean =>
   !faultsIn(story, at - PASS_MS, at).some((fault) => isA(fault, 'restartBlind', region));

@@ -5,13 +5,16 @@ import { isReverted, lacks, type ServiceLook } from '../services.ts';
 import { clockOf, type Finding, faultsIn, lookEveryMs, looksIn, MINUTE_MS, type Story } from '../story.ts';
 import { always, couldSee, isBlind, PASS_MS } from './service-looks.ts';
 
-/** How long tasks may keep an old host before somebody is woken: while a rollout runs, and after it has failed. */
+/** How long tasks may keep an old host before an incident must open: during a rollout, and after it has failed. */
 const SLOW_MS = 19 * MINUTE_MS;
 const FAILED_MS = 5 * MINUTE_MS;
-/** The same after a move, from the release of a task definition that gives tasks another host. */
+/**
+ * The equivalent limit after a cutover, measured from the release of a task definition that gives tasks a different
+ * host.
+ */
 const REVERTED_MS = 3 * MINUTE_MS;
 
-/** ECS services get the host of their Region, or somebody is woken. All that is said of them is true. */
+/** ECS services pick up their Region's host, or an incident opens. Everything reported about them is true. */
 export const servicesFollow = (story: Story): readonly Finding[] => [
   ...story.regions.flatMap((region) => unwoken(story, region)),
   ...story.regions.flatMap((region) => unwokenByRevert(story, region)),
@@ -57,7 +60,7 @@ const unwokenByRevert = (story: Story, region: string): readonly Finding[] => {
   return [];
 };
 
-/** Tells whether an incident about the services of a Region is open at a time. */
+/** Returns a function that checks whether an incident about a Region's services is open at a given time. */
 const incidentIn = (story: Story, region: string): ((at: number) => boolean) => {
   const incidents = incidentsOf({ alerts: story.serviceAlerts ?? [] }).filter((each) => each.region === region);
   return (at) => incidents.some((each) => each.at <= at && each.resolvedAt > at - MINUTE_MS);
@@ -83,7 +86,10 @@ const untruePages = (story: Story): readonly Finding[] =>
     return Object.entries(kinds).flatMap(([kind, isSo]) => (isSo ? { kind, at, text } : []));
   });
 
-/** gdf reads every Region, so it says "follows" only if all tasks have the host of the highest epoch that it can read. */
+/**
+ * gdf reads every Region, so it reports "follows" only if all tasks have the host with the highest epoch that it can
+ * read.
+ */
 const untrueStatus = (story: Story): readonly Finding[] =>
   story.commands.flatMap((command) => {
     const { at, endedAt } = command;
@@ -94,7 +100,7 @@ const untrueStatus = (story: Story): readonly Finding[] =>
       looksIn(story, from, to).every(({ services }) => services?.length === story.regions.length) &&
       !faultsIn(story, from, to).some((fault) => isA(fault, 'parameterStoreFails')) &&
       !story.events.some((event) => isA(event, 'parameterEdited') && event.at <= to);
-    // gdf reads the note of the last pass, which knows no later release.
+    // gdf reads the record from the last pass, which does not include later releases.
     const isNews = (region: string): boolean =>
       looksIn(story, from, to).some(({ services }) =>
         services?.some((each) => each.region === region && isReverted(each)),

@@ -15,12 +15,12 @@ import {
   type Story,
 } from '../story.ts';
 
-/** What `gdf status` shows may be this old. */
+/** The maximum age of the state that `gdf status` shows. */
 const RECENT_MS = 4 * MINUTE_MS;
 
 /**
- * `gdf status` agrees with the truth of the last few minutes, or says "not known". It says "Nothing to do" only if no
- * incident is open that a page will resolve.
+ * `gdf status` matches the true state of the last few minutes, or reports it as unknown. It prints "Nothing to do" only
+ * if there is no open incident that a page will resolve.
  */
 export const statusIsTrue = (story: Story): readonly Finding[] =>
   story.commands
@@ -33,7 +33,7 @@ export const statusIsTrue = (story: Story): readonly Finding[] =>
         : { kind, at: command.at, text: `at ${clockOf(story, command.at)} it says: ${said}` };
     });
 
-/** Clients have lately got a cluster that failed before the next snapshot. */
+/** Clients recently moved to a cluster that failed before the next snapshot. */
 const hasServedUnseen = ({ moves, events }: Story, at: number): boolean =>
   moves
     .filter((move) => move.at > at - RECENT_MS && move.at <= at + lookEveryMs)
@@ -41,13 +41,16 @@ const hasServedUnseen = ({ moves, events }: Story, at: number): boolean =>
       events.some((each) => each.by === 'fault' && each.at <= move.at && each.at > move.at - lookEveryMs),
     );
 
-/** With `fewerWakes`, `checks-stopped` wakes people in place of `caches-unwatched`. Neither then concerns a datastore. */
+/**
+ * With `fewerWakes`, `checks-stopped` opens the incident instead of `caches-unwatched`. Neither then concerns a
+ * datastore.
+ */
 const isAboutCaches = (story: Story, incident: { readonly key: string }, at: number): boolean =>
   incident.key.includes('caches-unwatched') ||
   (isDelayedSwitch(incident) && faultsIn(story, at, at).some((fault) => isA(fault, 'unwatched')));
 
 const untruthOf = (story: Story, { at, status, ...answer }: Command): string | undefined => {
-  // Clients of DNS follow a changed record within its TTL.
+  // DNS clients follow a changed record within its TTL.
   const lately = looksIn(story, at - RECENT_MS, at + MINUTE_MS);
   const stranded = lately[0]?.down.find((group) => lately.every(({ down }) => down.includes(group)));
   if (status === 0 && stranded && !hasServedUnseen(story, at))

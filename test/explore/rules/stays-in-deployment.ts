@@ -1,7 +1,9 @@
 import { unnamedIn } from '../readings/words.ts';
 import { clockOf, type Finding, type Story } from '../story.ts';
 
-/** In a named deployment, no page and no answer of gdf has a command or a name of the deployment without a name. */
+/**
+ * In a named deployment, pages and gdf output never contain a command or name that refers to the unnamed deployment.
+ */
 export const staysInDeployment = (story: Story): readonly Finding[] => {
   if (story.deployment === undefined) return [];
   return [

@@ -2,7 +2,7 @@ import type { Quotation, Told } from '../readings/reading.ts';
 import { hasRestoreRow, restoresIn } from '../readings/words.ts';
 import type { Command, Story } from '../story.ts';
 
-/** A page, or an answer of gdf. */
+/** A page or the output of gdf. */
 export interface Text extends Told, Pick<Command, 'shared'> {
   readonly at: number;
   /** The subject of a page, or a command line. */
@@ -21,7 +21,7 @@ export const restoresFor = (text: Text): readonly string[] =>
     (line) => !line.includes('--all') || !text.line?.startsWith('gdf status') || hasRestoreRow(text),
   );
 
-/** All that people could read in a story. */
+/** Returns everything that an operator could read in a story. */
 export const textsOf = ({ pages, commands, tried }: Story): readonly Text[] => [
   ...pages.map((page) => ({ ...page, source: page.subject })),
   ...[...commands, ...tried.map((each) => ({ ...each, isTried: true }))].map((command) => ({

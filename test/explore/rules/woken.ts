@@ -13,16 +13,16 @@ import {
   type Story,
 } from '../story.ts';
 
-/** Clients that fail again within this time are still in the same outage. So are those that fail just after others. */
+/** Clients that fail again within this time, or just after other clients, are in the same outage. */
 const SAME_OUTAGE_MS = 3 * MINUTE_MS;
 
 /**
- * While a group of clients cannot write, an incident is open that was opened for that failure, within `persistence` and
- * three minutes of its start. An older incident does not count, because people have acknowledged it.
+ * While a client group cannot write, an incident is open for that failure, and it opened within `persistence` plus
+ * three minutes. An older incident does not count, because it has already been acknowledged.
  */
 export const woken = (story: Story): readonly Finding[] => [...unwoken(story), ...unwatched(story)];
 
-/** While checks do not run, no outage can be paged. So that itself must wake somebody. */
+/** An outage cannot be paged while checks are not running, so that condition must itself open an incident. */
 const unwatched = (story: Story): readonly Finding[] =>
   story.events
     .filter((event) => isA(event, 'unwatched'))
@@ -41,18 +41,19 @@ const unwoken = (story: Story): readonly Finding[] => {
     (incident) => !isDeadMansSwitch(incident) && !isDelayedSwitch(incident) && !isOfServices(incident),
   );
   const withinMs = story.policy.persistence * 1000 + 3 * MINUTE_MS;
-  // No look sees a move whose Region is lost a second later.
+  // No snapshot captures a cutover whose Region goes down a second later.
   const moves = story.isCache
     ? [...story.moves, ...story.pages.filter(reportsMove)].toSorted((a, b) => a.at - b.at)
     : story.promotions;
   return [...new Set(story.looks.flatMap(({ down }) => down))].flatMap((group) =>
     outagesOf(story, group).flatMap((outage) => {
       const from = outage[0]?.at ?? 0;
-      // From another Region, a loss after a cut link is the same failure: nothing that it sees changes.
+      // To another Region, an outage after a network partition is the same failure, because nothing that it observes
+      // changes.
       const cut = faultsIn(story, from, from).find((fault) => isA(fault, 'linkCut'));
       const wholeAt = story.looks.findLast((look) => look.at < from && !look.isPartitioned)?.at ?? from;
       const cutAt = Math.min(wholeAt, cut?.at ?? from);
-      // A parameter that did not follow is paged even before its clients fail, while the old primary takes their writes.
+      // A stale parameter is paged even before its clients fail, while the old primary still accepts their writes.
       const promotedAt = story.promotions.findLast(({ at }) => at <= from)?.at ?? from;
       const leftAt = story.moves.findLast(({ at }) => at <= from)?.at ?? Infinity;
       const own = incidents.filter(
@@ -61,24 +62,25 @@ const unwoken = (story: Story): readonly Finding[] => {
           (group.startsWith('the parameter in') && key.endsWith('NotFollowing') && at >= promotedAt) ||
           (group === `the parameter in ${region}` && key.endsWith('Unconfirmed') && at >= promotedAt) ||
           (group === 'DNS' && key.endsWith('AutomationOff') && at >= promotedAt) ||
-          // The same holds for a DNS record that still leads to the old cluster of a cache.
+          // The same applies to a DNS record that still points to a cache's old cluster.
           (group === 'DNS' && key.endsWith('RecordNotChanged') && at >= leftAt - MINUTE_MS),
       );
       let dueAt = from + withinMs;
-      // A record's TTL lets clients follow up to a minute after the page that says so.
+      // Because of the record's TTL, clients may follow up to a minute after the page that reports the change.
       const asleep = outage.slice(0, -6).find((look, index) => {
         const lastAt = outage[index - 1]?.at ?? look.at;
         const latest = story.events.filter(({ at }) => at > lastAt && at <= look.at);
         const isNewFault = latest.some(({ by }) => by === 'fault');
         const isNew = look.at - lastAt > (isNewFault ? 15_000 : 30_000);
-        // Clients may have been served for only seconds, between two looks.
+        // Clients may have been able to write for only a few seconds between two snapshots.
         const isRelapse = latest.some(
           (event) =>
             (event.by === 'fault' || (group === 'the key' && isA(event, 'keyEdited'))) &&
             own.some(({ resolvedAt }) => resolvedAt <= event.at && resolvedAt > event.at - lookEveryMs),
         );
         if (isNew || isRelapse || isExcused(story, look)) dueAt = look.at + withinMs;
-        // After a move, a cache is watched anew. The parameter of another Region follows once the API shows the roles.
+        // After a cutover, monitoring of a cache starts afresh. Another Region's parameter is updated once the API
+        // reports the roles.
         const movedAt = moves.findLast(({ at }) => at <= look.at)?.at ?? 0;
         const graceMs = story.isCache ? withinMs : group.startsWith('the parameter in') ? SAME_OUTAGE_MS : 0;
         return (
@@ -86,7 +88,7 @@ const unwoken = (story: Story): readonly Finding[] => {
           !own.some(({ at, resolvedAt }) => at <= look.at && resolvedAt > look.at - MINUTE_MS)
         );
       });
-      // Whoever follows all parameters is the largest group. The others add nothing to its finding.
+      // Clients that read all parameters are the largest group, so the other groups add nothing to its finding.
       if (!asleep || (group !== 'the parameters' && asleep.down.includes('the parameters'))) return [];
       const isBehind = incidents.some(
         ({ at, resolvedAt, isForPeople }) => !isForPeople && at < from && resolvedAt > asleep.at,
@@ -115,7 +117,7 @@ const outagesOf = ({ looks }: Story, group: Group): readonly (readonly Snapshot[
   return outages;
 };
 
-/** No Region can page, something that a failover needs is lost, or people are moving clients on purpose. */
+/** No Region can page, a dependency of the failover is down, or a planned move is in progress. */
 const isExcused = (story: Story, { at, canTell }: Snapshot): boolean =>
   !canTell ||
   isAttended(story, at) ||

@@ -9,7 +9,7 @@ const account = '111122223333';
 
 interface Member {
   readonly region: string;
-  /** The suffix of the ids of its clusters. */
+  /** The suffix of the Region's cluster ids. */
   readonly suffix: string;
 }
 
@@ -59,7 +59,7 @@ const homesOf = (shape: Shape): Readonly<Record<string, Member>> => {
   };
 };
 
-/** The manual promises 39 datastores. Scenarios take a third, because all would take three times as long. */
+/** The manual supports 39 datastores. Scenarios use a third of that, because all 39 would take three times as long. */
 const countOf: Readonly<Partial<Record<Shape, number>>> = { many: 13, most: 39 };
 
 /**
@@ -79,7 +79,7 @@ export const layoutOf = (shape: Shape): Layout => {
 /** The name of the secret that holds a datastore's password. It is the same in every Region. */
 export const secretName = (datastore: string): string => `caches/${datastore}`;
 
-/** The login of a cache with a password. */
+/** The credentials for a cache with a password. */
 export const secretsOf = (datastore: string, regions: readonly string[]) => ({
   secret: Object.fromEntries(
     regions.map((region) => [region, secretArn({ region, account, name: secretName(datastore) })]),
@@ -111,7 +111,7 @@ export interface Setting {
   readonly deployment?: string | undefined;
   readonly profile?: Profile;
   readonly policy?: Partial<Policy>;
-  /** Adds `dns.takeover`, with us-west-2 as the refuge. An `endpoint` replaces the right one. */
+  /** Adds `dns.takeover`, with us-west-2 as the takeover Region. `endpoint` overrides the correct endpoint. */
   readonly takeover?: true | { readonly endpoint: string };
   readonly channels?: boolean;
   readonly wakeOnCompositeAlarms?: false;
@@ -209,7 +209,10 @@ const withoutNodes = (name: string) =>
     ]),
   );
 
-/** What `gdf init` writes for a cache with a DNS record. A lone node has neither TLS nor a password. */
+/**
+ * The configuration that `gdf init` writes for a cache with a DNS record. A standalone node has neither TLS nor a
+ * password.
+ */
 const cacheOf = (name: string, kind?: 'serverless' | 'node') => ({
   ...catalog,
   ...(kind && { kind }),

@@ -28,7 +28,7 @@ export const synthesise = async (config: Config): Promise<string> => {
   const app = new App({ outdir, context, stackTraces: false, ...skipped });
   addFailoverStacks(app, config);
   app.synth();
-  // Another process may have written the same assembly meanwhile.
+  // Another process may have written the same assembly in the meantime.
   if (existsSync(directory)) rmSync(outdir, { recursive: true });
   else renameSync(outdir, directory);
   return directory;

@@ -1,6 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
 
-/** V8's settings for a process that plays many runs. They save about a twentieth of its time. */
+/** V8's settings for a process that performs many runs. They save about a twentieth of its time. */
 export const execArgv: string[] = [
   // The young generation holds the history of one run, so that a finished run is cheap to collect.
   '--min-semi-space-size=128',
@@ -10,7 +10,7 @@ export const execArgv: string[] = [
   '--no-memory-reducer',
   // The other cores have workers of their own.
   '--no-parallel-scavenge',
-  // Thousands of functions run often, and few run often enough to repay their optimisation.
+  // Thousands of functions run often, but few run often enough to be worth optimising.
   '--invocation-count-for-maglev=1500',
   '--invocation-count-for-turbofan=30000',
   '--no-flush-bytecode',

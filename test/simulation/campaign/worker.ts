@@ -1,4 +1,4 @@
-/** A worker process: plays its share of a campaign's runs one after the other, and sends each result. */
+/** A worker process: performs its share of a campaign's runs one after the other, and sends each result. */
 import type { Profile } from '../../../functions/contract/policy.ts';
 import { checkAll } from '../../../sandbox/checkers.ts';
 import type { Scenario } from '../../stage/stage.ts';
@@ -15,7 +15,7 @@ export interface Share {
   readonly step: number;
   /** Stops after the run that reaches this number of failovers. */
   readonly failovers?: number | undefined;
-  /** Names of scenarios, played in turn. The seed alone decides which scenario a run plays. */
+  /** Names of scenarios, used in turn. The seed alone determines a run's scenario. */
   readonly scenarios: readonly string[];
   /** Whether the seed adds faults of its own. */
   readonly swarm: boolean;

@@ -33,8 +33,7 @@ export class Container {
    */
   worn = false;
   /**
-   * Whether the function has ended. Then nothing that its code still does has an effect, and nothing that it waits for
-   * arrives.
+   * Whether the function has ended. If so, its remaining code has no effect, and nothing that it awaits ever resolves.
    */
   dead = false;
   /** The current invocation. Without an invocation, the container is frozen. */
@@ -149,7 +148,8 @@ export class Container {
   }
 
   /**
-   * Makes the call without the SDK if the run allows it. Then only a call that is refused or fails goes through the SDK.
+   * Makes the call without the SDK if the run allows it. Then only a call that is rejected or fails goes through the
+   * SDK.
    */
   async #send({ client, command, send }: Sent, deadlines: Deadlines): Promise<unknown> {
     const { bypassesSdk, turn } = this.#surroundings;

@@ -28,7 +28,7 @@ export interface FleetPorts {
   readonly coldStartMs: () => number;
   /** Whether a handler's calls may bypass the SDK now (see `SimulationOptions`). */
   readonly bypassesSdk: (handler: string) => boolean;
-  /** Other code than `handlers`, for functions of a Region that start now. */
+  /** Code to use instead of `handlers` for a Region's functions that start from now on. */
   readonly codeIn?: ((region: string) => ReadonlyMap<string, Code> | undefined) | undefined;
 }
 
@@ -66,8 +66,8 @@ export class Fleet {
   };
 
   /**
-   * Ends the function that made a call, at any point of its code. Does nothing if the caller is no function or has
-   * ended.
+   * Ends the function that made a call, at any point in its code. Does nothing if the caller is not a function or has
+   * already ended.
    */
   readonly crash = ({ invocation }: PlannedCall, when: 'now' | 'after-record'): void => {
     const environment = [...this.#environments].find(
@@ -112,7 +112,7 @@ export class Fleet {
     return containers;
   }
 
-  /** What all functions of a Region share. */
+  /** The state that all functions in a Region share. */
   #around({ region }: FunctionSpec): Shared {
     const known = this.#surroundings.get(region);
     if (known) return known;

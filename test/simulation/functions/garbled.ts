@@ -1,7 +1,7 @@
 import { parseCause, withCode } from '../../../functions/contract/error-code.ts';
 import type { Code } from './handlers.ts';
 
-/** Members whose value is a sentence for people, or a list of sentences. */
+/** Members whose value is a human-readable sentence or a list of sentences. */
 const sentences = ['detail', 'reason', 'faults', 'disagree', 'differences', 'switchNote', 'preferredUnable', 'problem'];
 
 /**

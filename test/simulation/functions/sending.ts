@@ -5,7 +5,7 @@ import { externalDataInterceptor } from '@smithy/core/config';
 import type { HttpHandler, HttpRequest, HttpResponse } from '@smithy/core/protocols';
 import type { HttpHandlerOptions } from '@smithy/types';
 
-/** What an intercepted command passes to the handler of its requests. */
+/** The options that an intercepted command passes to its request handler. */
 export interface Passed extends HttpHandlerOptions {
   /**
    * A key that orders the requests of one instant. It is unique within a run, and the same when the run is repeated.

@@ -5,7 +5,7 @@ import type { Deadlines } from '../../../functions/middleware/transport.ts';
 import type { AskedCall, ServiceAnswer } from '../../../sandbox/aws/front.ts';
 import type { Clock } from '../../../sandbox/clock.ts';
 
-/** What a run provides to a container. */
+/** The services that a run provides to a container. */
 export interface Surroundings {
   /** The function's own clock, including its error. */
   readonly clock: Clock;

@@ -115,7 +115,7 @@ const directionsOf = (links: string, places: Places): readonly Direction[] => {
   };
   const between = (from: readonly Place[] = [], to: readonly Place[] = []): readonly Direction[] =>
     from.flatMap((a) => to.filter((b) => b !== a).map((b) => ({ from: a, to: b })));
-  // Each Region hears only the next one: everybody hears somebody, and no two agree on whom.
+  // Each Region receives traffic only from the next one, so no two Regions can reach the same peer.
   if (links === 'ring')
     return regions.flatMap((hears, index) => {
       const next = regions[(index + 1) % regions.length];

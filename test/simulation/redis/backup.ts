@@ -21,7 +21,7 @@ export const loaded = (cluster: Cluster, contents: readonly Content[], now: numb
   return cluster;
 };
 
-/** Deals the keys of one file out to several. */
+/** Distributes the keys of one file across several files. */
 export const split = (content: Content, parts: number): readonly Content[] =>
   Array.from({ length: parts }, (_, part) => fileOf(entriesOf(content).filter((_, index) => index % parts === part)));
 

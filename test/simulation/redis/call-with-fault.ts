@@ -21,7 +21,7 @@ export interface Arrived {
   readonly clock: Clock;
 }
 
-/** Executes a command with its planned fault. If no answer is sent, the caller waits until its deadline. */
+/** Executes a command with its planned fault. If no response is sent, the caller waits until its deadline. */
 export const executeWithFault = (arrived: Arrived): void => {
   const { message, run } = arrived;
   const fault = message.meet();
@@ -111,7 +111,7 @@ interface Asked<T> {
   readonly clock: Clock;
 }
 
-/** Makes a connection or a lookup with its planned fault. If no answer comes, the caller waits until its deadline. */
+/** Makes a connection or a lookup with its planned fault. If no response comes, the caller waits until its deadline. */
 export const callWithFault = async <T>({ message, work, instead, clock }: Asked<T>): Promise<T> => {
   const fault = message.meet();
   if (fault?.kind === 'crash-before') message.crash();

@@ -91,7 +91,7 @@ export class Cluster {
     }
   }
 
-  /** Resolves once the primary node of every shard replicates `source`, or takes writes if there is no `source`. */
+  /** Resolves once the primary node of every shard replicates `source`, or accepts writes if there is no `source`. */
   async follow(source: Cluster | undefined): Promise<void> {
     this.#follows = source;
     for (const { leader } of this.shards) leader.obey(() => this.#place(leader));

@@ -19,16 +19,16 @@ interface Running {
   readonly backlogBytes: number;
 }
 
-/** One command of Redis 7, with its flags as `COMMAND INFO` tells them. */
+/** A Redis 7 command, with the flags that `COMMAND INFO` reports. */
 export interface Command {
   /** The number of words, including the name. A negative number is a minimum. */
   readonly arity: number;
   readonly write?: true;
-  /** Refused while memory is short. */
+  /** Rejected while the server is out of memory. */
   readonly denyOom?: true;
-  /** Answered while the dataset is loaded. */
+  /** Allowed while the dataset is loading. */
   readonly loading?: true;
-  /** Answered while a script runs. */
+  /** Allowed while a script is running. */
   readonly allowBusy?: true;
   readonly noAuth?: true;
   /** Which of the arguments are keys. */
@@ -70,7 +70,7 @@ const client = ({ node, args, now }: Running): 'OK' => {
   return 'OK';
 };
 
-/** What a broken server, or a device in between, might send. */
+/** Data that a broken server or a middlebox might send. */
 export const garbage = (random: () => number): string => {
   const letters = 'role:\u0000\r\n\u001b[31mmaster=slave;{"x"}\ufffd0123456789:';
   return Array.from({ length: 200 }, () => letters.charAt(Math.floor(random() * letters.length))).join('');

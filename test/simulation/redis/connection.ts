@@ -87,7 +87,7 @@ export class Connection implements CacheConnection, Attached {
     }
   }
 
-  /** Sends a question to the node and returns its answer, within the deadline. */
+  /** Sends a request to the node and returns its reply, within the deadline. */
   ask(what: string, question: (answer: Tell) => void): Promise<unknown> {
     if (this.#over) return Promise.reject(this.#over);
     return new Promise((resolve, reject) => {
@@ -114,7 +114,10 @@ export class Connection implements CacheConnection, Attached {
     this.#end();
   };
 
-  /** The client learns that the process has ended as it gets any answer: not while the way back is cut. */
+  /**
+   * The client learns that the process has ended in the same way as it receives a reply, so not while the return path
+   * is cut.
+   */
   processEnded(): void {
     this.#back.deliver(() => this.#end());
   }

@@ -132,7 +132,7 @@ export const holdsToContract = (open: () => Promise<ContractStage>): void => {
     await stage.until(async () => (await call(westHost, 'DBSIZE')) === 0);
   });
 
-  test('while writes are paused, timestamps move the offset, and the count of changes stands still', async () => {
+  test('while writes are paused, timestamps advance the offset, but the change count does not increase', async () => {
     await begin();
     const changes = async () =>
       /rdb_changes_since_last_save:(\d+)/.exec(String(await call(eastHost, 'INFO', 'persistence')))?.[1];
@@ -161,7 +161,7 @@ export const holdsToContract = (open: () => Promise<ContractStage>): void => {
     await arrives(westHost, 'a', '2');
   });
 
-  test('a promoted cluster begins a new replication stream, and a demoted one loses what only it had', async () => {
+  test('a promoted cluster starts a new replication stream, and a demoted cluster loses its unreplicated data', async () => {
     await begin();
     await share('kept');
     const before = await fields(westHost);
@@ -171,7 +171,7 @@ export const holdsToContract = (open: () => Promise<ContractStage>): void => {
     expect(after.get('master_replid')).not.toBe(before.get('master_replid'));
     expect(Number(after.get('second_repl_offset'))).toBeGreaterThan(Number(before.get('master_repl_offset')));
     expect(await call(westHost, 'SET', 'new', '2')).toBe('OK');
-    // The old primary does not know of the promotion, so it still takes writes.
+    // The old primary does not know of the promotion, so it still accepts writes.
     expect(await call(eastHost, 'SET', 'tail', 'lost')).toBe('OK');
 
     await stage.done(stage.demote(east, west));
@@ -183,7 +183,7 @@ export const holdsToContract = (open: () => Promise<ContractStage>): void => {
     expect((await place(eastHost)).offset?.stream).toBe((await place(westHost)).offset?.stream);
   });
 
-  test('a cut link is reported as down after a timeout, and replication continues where it stopped', async () => {
+  test('a network partition is reported as down after a timeout, and replication continues where it stopped', async () => {
     await begin();
     await share('a');
     const stream = (await place(westHost)).offset?.stream;
@@ -209,7 +209,7 @@ export const holdsToContract = (open: () => Promise<ContractStage>): void => {
     return { node: await stage.done(openOne()), openOne };
   };
 
-  test('a frozen node accepts commands without a reply, and performs them once it continues', async () => {
+  test('a frozen node accepts commands without replying, and executes them when it resumes', async () => {
     await begin();
     const { node, openOne } = await held();
     stage.freeze('sessions-use1-001');
@@ -239,7 +239,7 @@ export const holdsToContract = (open: () => Promise<ContractStage>): void => {
     await arrives(westHost, 'a', null);
   });
 
-  test('a separated cluster takes writes, and gets none from its former primary', async () => {
+  test('a separated cluster accepts writes, and gets none from its former primary', async () => {
     await begin();
     await stage.done(stage.separate(west));
     await call(eastHost, 'SET', 'a', 'east');
@@ -252,7 +252,7 @@ export const holdsToContract = (open: () => Promise<ContractStage>): void => {
 const oom = "ReplyError: OOM command not allowed when used memory > 'maxmemory'.";
 const busy = 'ReplyError: BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.';
 
-/** Tests of what a single server in a bad condition answers, for both the model and a real server. */
+/** Tests for the replies of a single unhealthy server, which both the model and a real server must pass. */
 export const saysInCondition = (start: (condition: Condition) => Promise<LoneServer>): void => {
   test.each<[Condition, readonly (readonly [Word, unknown])[]]>([
     [

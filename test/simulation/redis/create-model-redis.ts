@@ -148,9 +148,9 @@ interface Known {
 }
 
 /**
- * What ElastiCache does to its nodes. A promotion is done when the primary node of every shard has obeyed. A demotion
- * is done as soon as it is ordered: nodes that are frozen or down obey when they are back, and AWS does not wait for
- * them either.
+ * ElastiCache's operations on its nodes. A promotion is complete when the primary node of every shard has applied it. A
+ * demotion is complete as soon as it is requested: frozen or stopped nodes apply it when they recover, and AWS does not
+ * wait for them either.
  */
 const keeper = (
   { find, datastoreOf }: Known,

@@ -32,7 +32,7 @@ export class Directory {
   }
 
   /**
-   * The node that a host leads to now. Rejects as `getaddrinfo` does. Never settles if the resolver does not answer.
+   * The node that a host points to now. Rejects as `getaddrinfo` does. Never settles if the resolver does not respond.
    */
   async find(host: string, from: Place): Promise<Node> {
     let name = canonical(host);
@@ -47,7 +47,7 @@ export class Directory {
     throw nameUnknown(host);
   }
 
-  /** Whether the resolver of a place does not answer. An IP address needs no resolver. */
+  /** Whether the resolver of a place does not respond. An IP address needs no resolver. */
   silent(from: Place, host?: string): boolean {
     if (host !== undefined && /^[\d.]+$/.test(host)) return false;
     return this.#around.paths.connects(from, from, 'dns') === 'cut';

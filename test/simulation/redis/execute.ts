@@ -7,7 +7,7 @@ import { addressOf } from './replies.ts';
 import type { Surroundings } from './surroundings.ts';
 import { type Asked as Question, type Transaction, transacted } from './transaction.ts';
 
-/** What a server knows of one connection. */
+/** The server-side state of one connection. */
 export interface Session {
   authenticated: boolean;
   transaction: Transaction | undefined;
@@ -26,7 +26,7 @@ export const execute = (node: Node, { session, ...asked }: Asked, around: Surrou
     run: (one) => executeOne(node, { ...one, session }, around),
   });
 
-/** Whether a pause of writes holds the command back. */
+/** Whether a write pause blocks the command. */
 export const isWrite = ({ name, args }: Question, { transaction }: Session): boolean => {
   if (name === 'EXEC') return transaction?.queue.some((queued) => commands.get(queued.name)?.write) ?? false;
   return !transaction && args.length > 0 && commands.get(name)?.write === true;

@@ -37,7 +37,7 @@ export class Link {
     return this.#node.stream.offset;
   }
 
-  /** Whether the source has taken a write of an application that the replica has not applied. */
+  /** Whether the source has accepted an application write that the replica has not applied. */
   get isBehind(): boolean {
     const stream = this.#source?.stream;
     for (let entry = stream?.next(this.position); entry; entry = stream?.next(entry.end))
@@ -45,7 +45,7 @@ export class Link {
     return false;
   }
 
-  /** Since when the source has heard nothing of the replica, which reports its offset every second. */
+  /** The time since which the source has not heard from the replica, which reports its offset every second. */
   silentSince(now: number): number {
     return this.#node.awake && this.#reaches(this.#source) ? now : this.lastHeard;
   }

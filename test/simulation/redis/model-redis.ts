@@ -12,7 +12,7 @@ export interface ModelCluster extends NamedCluster {
   readonly port?: number;
   /** With `tls`: it accepts clients without TLS too. */
   readonly isTlsOptional?: boolean;
-  /** The password that AUTH must give. Without one, AUTH is refused as by a server that has no password. */
+  /** The password that AUTH must give. Without one, AUTH is rejected as by a server that has no password. */
   readonly password?: string;
 }
 
@@ -26,7 +26,7 @@ export interface ModelDatastore {
 
 export interface ModelOptions {
   readonly clock: Clock;
-  /** Random numbers in [0, 1). The model has no other source of chance. */
+  /** Random numbers in [0, 1). The model has no other source of randomness. */
   readonly random: () => number;
   readonly history: History;
   readonly paths?: Paths;
@@ -47,13 +47,13 @@ export interface CacheAddress {
 
 /**
  * The result of one write of an application. `refused`: a server answered with an error, and nothing was stored.
- * `unknown`: no answer came. The write may have been stored, or may still be stored later.
+ * `unknown`: no response came. The write may have been stored, or may still be stored later.
  */
 export type WriteOutcome =
   | {
       readonly outcome: 'acknowledged';
       readonly cluster: ClusterRef;
-      /** The shard that took the write, from 0, if the servers tell it. */
+      /** The zero-based shard that accepted the write, if the servers report it. */
       readonly shard?: number;
       readonly deposed: boolean;
     }
@@ -70,18 +70,21 @@ export interface CacheClient {
   readonly write: (tag: string, address: CacheAddress) => Promise<WriteOutcome>;
 }
 
-/** The true state of the caches, whoever can reach them. A cluster that does not exist has no key, and takes no write. */
+/**
+ * The true state of the caches, regardless of who can reach them. A cluster that does not exist has no keys and does
+ * not accept writes.
+ */
 interface GroundTruth {
   /** Whether the cluster's primary nodes hold the tag now. */
   readonly has: (cluster: ClusterRef, tag: string) => boolean;
   readonly get: (cluster: ClusterRef, key: string) => string | undefined;
   /** How many keys applications keep on the cluster's primary nodes. */
   readonly keys: (cluster: ClusterRef) => number;
-  /** Whether every shard's primary node runs, and takes writes. */
+  /** Whether every shard's primary node runs, and accepts writes. */
   readonly takesWrites: (cluster: ClusterRef) => boolean;
-  /** Whether one of these nodes holds writes back. `takesWrites` and `serves` ignore that. */
+  /** Whether one of these nodes has paused writes. `takesWrites` and `serves` ignore this. */
   readonly isPaused: (cluster: ClusterRef) => boolean;
-  /** As `takesWrites`, for an application with this password, which a full cache refuses too. */
+  /** Like `takesWrites`, but for an application with this password. A full cache also rejects its writes. */
   readonly serves: (cluster: ClusterRef, password: string | undefined) => boolean;
 }
 
@@ -125,8 +128,8 @@ export interface Nemesis {
    */
   readonly restart: (victims: Victims) => void;
   /**
-   * Like SIGSTOP: connections are accepted, but nothing is answered. What arrives meanwhile is executed after `thaw`,
-   * even if its client has left.
+   * Like SIGSTOP: connections are accepted, but nothing is answered. What arrives in the meantime is executed after
+   * `thaw`, even if its client has left.
    */
   readonly freeze: (victims: Victims) => void;
   readonly thaw: (victims: Victims) => void;
@@ -163,7 +166,7 @@ export interface ModelRedis extends Backing {
    */
   readonly networkFrom: (from: Place, traffic?: Traffic, sendOut?: SendOut) => CacheNetwork;
   readonly clientFrom: (from: Place) => CacheClient;
-  /** Stores keys at once, as an application's bulk load does. A shard that takes no writes gets none. */
+  /** Stores keys immediately, like an application's bulk load. A shard that does not accept writes is skipped. */
   readonly store: (cluster: ClusterRef, content: Readonly<Record<string, string>>, ttlMs?: number) => void;
   readonly truth: GroundTruth;
   readonly nemesis: Nemesis;

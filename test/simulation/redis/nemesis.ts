@@ -68,7 +68,7 @@ export const createNemesis = (find: Find, around: Surroundings): Nemesis => {
   };
 };
 
-/** A node that is loading its data refuses everybody, and sends its replicas nothing but pings. */
+/** A node that is loading its data rejects all clients, and sends its replicas only pings. */
 const serves = ({ awake, ailments }: Node): boolean => awake && !ailments.has('loading');
 
 const conditionOf = ({ leaders }: Cluster): Condition => {

@@ -34,7 +34,7 @@ export const networkFrom = (caller: Caller, { directory, around, names, told }: 
 
 type Kind = 'cname' | 'txt';
 
-/** What a resolver answered: values, or the error with which node:dns rejects. */
+/** A resolver's response: either values, or the error with which node:dns rejects. */
 export type ResolverAnswer = { readonly values: readonly string[] } | { readonly error: unknown };
 
 interface Known {

@@ -39,17 +39,17 @@ export class Node {
   frozen = false;
   /** How many keys its process has changed. The model never saves its data, which would lower this count. */
   changes = 0;
-  /** What the node replicates. Undefined for a node that takes writes. */
+  /** The node's replication source. Undefined for a node that accepts writes. */
   follows: 'own-primary' | Cluster | undefined;
   #pingedAt: number;
-  /** The bytes of the timestamps that it added by itself while it copied another Region. */
+  /** The bytes of the timestamps that the node added itself while replicating from another Region. */
   #ownBytes = 0;
   /** Messages that arrived while the process was frozen. */
   readonly #waiting: (() => void)[] = [];
   /** Writes that a pause holds back until `#pausedUntil`. */
   readonly #held: (() => void)[] = [];
   #pausedUntil = 0;
-  /** Orders of ElastiCache that the process could not yet obey. They remain when the process ends. */
+  /** ElastiCache operations that the process has not been able to apply yet. They survive the end of the process. */
   readonly #orders: (() => void)[] = [];
   readonly #around: Surroundings;
 
@@ -123,7 +123,7 @@ export class Node {
     else action();
   }
 
-  /** Takes a test write of ElastiCache, which leaves no key. Returns false if the write would hang. */
+  /** Accepts an ElastiCache test write, which does not leave a key. Returns false if the write would hang. */
   answersWrite(): boolean {
     if (!this.awake || this.isPaused) return false;
     if (this.role === 'master') this.write({ kind: 'delete', keys: ['elasticache:health'] });
@@ -154,7 +154,7 @@ export class Node {
     });
   }
 
-  /** Executes an order of ElastiCache as soon as the process can. */
+  /** Applies an ElastiCache operation as soon as the process can. */
   obey(order: () => void): void {
     if (this.awake) order();
     else this.#orders.push(order);
@@ -166,7 +166,7 @@ export class Node {
     this.#tell(change);
   }
 
-  /** Replicates `source` from now on. Without `source`, the node takes writes under a new replication id. */
+  /** Replicates `source` from now on. Without `source`, the node accepts writes under a new replication id. */
   follow(source: 'own-primary' | Cluster | undefined): void {
     if (source === undefined && this.follows === undefined) return;
     this.follows = source;
@@ -193,7 +193,9 @@ export class Node {
     } else this.link.tick(now);
   }
 
-  /** Removes the keys that have expired. That is replicated, and counts as no change. In a pause, no key expires. */
+  /**
+   * Removes expired keys. The removal is replicated but does not count as a change. Keys do not expire during a pause.
+   */
   expire(now: number): void {
     const keys = this.isPaused ? [] : this.data.takeExpired(now);
     if (keys.length > 0) this.#tell({ kind: 'delete', keys });

@@ -55,7 +55,7 @@ const connected = (
     return node;
   });
 
-/** The node that a name leads to, as `getaddrinfo` finds it. An address needs no lookup. */
+/** The node that a name points to, as `getaddrinfo` finds it. An address needs no lookup. */
 const found = (
   host: string,
   { from, sendOut }: Caller,

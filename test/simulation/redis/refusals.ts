@@ -3,7 +3,7 @@ const failure = (message: string, more: object = {}): Error => Object.assign(new
 /** An error reply of a server, as ioredis hands it over. */
 export const replyError = (message: string): Error => failure(message, { name: 'ReplyError' });
 
-/** The error replies of Redis 7, word by word (src/server.c, src/acl.c, src/networking.c). */
+/** The exact error replies of Redis 7 (src/server.c, src/acl.c, src/networking.c). */
 export const refusals = {
   aborted: 'EXECABORT Transaction discarded because of previous errors.',
   loading: 'LOADING Redis is loading the dataset in memory',
@@ -35,7 +35,7 @@ export const unknownCommand = (command: string, args: readonly string[]): string
 export const moved = (slot: number, { host, port }: { host: string; port: number }): string =>
   `MOVED ${slot} ${host}:${port}`;
 
-/** Errors of connections, in the words of real-network.ts. */
+/** Connection errors, worded as in real-network.ts. */
 export const timedOut = (what: string): Error => failure(`no response in time (${what})`, { name: 'TimeoutError' });
 export const connectionClosed = (): Error => failure('Connection is closed.');
 export const connectionRefused = (address: string, port: number): Error =>

@@ -1,6 +1,6 @@
 /**
- * What a primary sends to its replicas. A ping and a timestamp move the offset but change no data: they show that the
- * primary is alive.
+ * A change that a primary sends to its replicas. Pings and timestamps advance the offset without changing data, which
+ * shows that the primary is alive.
  */
 export type Change =
   | { readonly kind: 'set'; readonly key: string; readonly value: string; readonly expiresAt: number | undefined }

@@ -4,7 +4,7 @@ import type { History } from '../../../sandbox/history.ts';
 import type { Answer } from './call-with-fault.ts';
 import type { Paths } from './paths.ts';
 
-/** What every part of the model shares. */
+/** The state that all parts of the model share. */
 export interface Surroundings {
   readonly clock: Clock;
   readonly random: () => number;
@@ -23,9 +23,9 @@ export interface EngineBehaviour {
    * https://github.com/tair-opensource/RedisShake/issues/506
    */
   timestamps: boolean;
-  /** The primary node of a secondary cluster says `role:master`. No recording of its answer is known. */
+  /** The primary node of a secondary cluster reports `role:master`. No recording of its actual reply is known. */
   secondarySaysMaster: boolean;
-  /** That node adds a timestamp to its own offset every second, whether its primary lives or not. */
+  /** That node adds a timestamp to its own offset every second, whether or not its primary is alive. */
   secondaryAddsTimestamps: boolean;
   /** Whether that node, if it is paused, stops at the next write in its stream, as a replica of Redis does. */
   pausedSecondary: 'stops' | 'goes-on';
@@ -72,7 +72,8 @@ export interface FunctionMessage {
   /** Ends the function that sent it. */
   readonly crash: () => void;
   /**
-   * Notes how the message ended where it arrived: `OK`, the first word of an error reply, or why there was no answer.
+   * Records the message's outcome at its destination: `OK`, the first word of an error reply, or why there was no
+   * reply.
    */
   readonly note: (outcome: string) => void;
 }
@@ -91,9 +92,9 @@ const unrecordedMessage: FunctionMessage = { meet: () => undefined, crash: () =>
 /** For a sender whose messages have no planned faults and are not written into the history. */
 export const unrecorded: SendOut = () => unrecordedMessage;
 
-/** How many answers to one question are kept: more than a busy world gives in a minute. */
+/** How many replies are kept per query, which is more than a busy world produces in a minute. */
 const KEPT = 60;
-/** How many questions are kept. There is a limit because every canary write has a new key. */
+/** How many queries are kept. There is a limit because every canary write has a new key. */
 const QUESTIONS = 200;
 
 interface Remembered<T> {
@@ -101,13 +102,13 @@ interface Remembered<T> {
   readonly answer: T;
 }
 
-/** Earlier answers to each question, so that an old answer can be given again. */
+/** Earlier replies to each query, so that a stale reply can be returned. */
 export class PastAnswers<T> {
   readonly #answers = new Map<string, Remembered<T>[]>();
 
   remember(question: string, { at, answer }: Remembered<T>): void {
     const before = this.#answers.get(question) ?? [];
-    // Moves the question to the end, because the question that was asked longest ago is dropped first.
+    // Moves the query to the end, because the least recently used query is dropped first.
     this.#answers.delete(question);
     this.#answers.set(question, before);
     before.push({ at, answer });
@@ -117,7 +118,7 @@ export class PastAnswers<T> {
     if (oldest !== undefined) this.#answers.delete(oldest);
   }
 
-  /** The newest answer that was given at this time or earlier. */
+  /** The latest answer that was given at this time or earlier. */
   by(question: string, at: number): T | undefined {
     return this.#answers.get(question)?.findLast((remembered) => remembered.at <= at)?.answer;
   }

@@ -11,7 +11,7 @@ export interface OneWayPath {
 
 /**
  * One direction of a TCP connection: messages arrive in order. Messages that a cut holds back are delivered when the
- * cut ends, unless the connection was closed meanwhile.
+ * cut ends, unless the connection was closed in the meantime.
  */
 export class TcpStream {
   readonly #path: OneWayPath;
@@ -38,7 +38,7 @@ export class TcpStream {
       return;
     }
     const now = clock.now();
-    // What is sent at the same instant travels in one packet.
+    // Messages that are sent at the same instant travel in one packet.
     const at = Math.max(now + (now === this.#sentAt ? 0 : delay), this.#busyUntil);
     this.#sentAt = now;
     if (at <= now) {

@@ -17,7 +17,7 @@ interface Doing {
 
 /**
  * `MULTI` queues the commands that follow, `EXEC` executes them together, and `DISCARD` drops them. If a command is
- * refused when it is queued, `EXEC` executes none. `check` refuses a command as a server does before it executes one.
+ * rejected when it is queued, `EXEC` executes none. `check` refuses a command as a server does before it executes one.
  */
 export const transacted = (
   session: Doing,

@@ -14,17 +14,17 @@ import type { Page } from '../../../functions/contract/page.ts';
 import type { Stage } from '../stage.ts';
 import { endingAt, withCtrlC } from './ctrl-c.ts';
 
-// A command imports its code when it starts. Virtual time would run on while a file is read.
+// A command imports its code when it starts, and virtual time would keep running while the file is read.
 const code = join(
   import.meta.dirname,
   '../../../cli/{caches,operator,ready,report,restore,runs,status,evacuate,trial}/*.ts',
 );
 await Promise.all([...globSync(code), '../../../functions/aws/objects.ts'].map((file) => import(file)));
 
-/** What a person sees of a command. */
+/** The output of a command, as the user sees it. */
 export interface Ran {
   readonly status: number;
-  /** The result: standard output, or the line with which the command was refused. */
+  /** The result: standard output, or the line with which the command was rejected. */
   readonly result: string;
   /** All lines, with those of standard error. */
   readonly text: string;
@@ -34,15 +34,17 @@ export interface Ran {
 
 export interface Gdf {
   /**
-   * Runs a command line that begins with `gdf`, and confirms what it asks. Ada types it, but Bob approves. Several may
-   * run at once. `signal` is Ctrl-C: the command prints its warning, makes no further call, and ends with status 130.
+   * Runs a gdf command line and confirms its prompts. Ada runs it, but Bob approves. Several commands may run
+   * concurrently. `signal` is Ctrl-C: the command prints its warning, makes no further calls, and exits with status 130.
    */
   readonly run: (line: string, options?: { readonly signal?: AbortSignal | undefined }) => Promise<Ran>;
-  /** Ends the commands that still run, and gives the terminal back. */
+  /** Ends any commands that are still running, and restores the terminal. */
   readonly close: () => Promise<void>;
 }
 
-/** gdf follows a run more often, which would take most of the simulation's time. Its short pauses are no polls. */
+/**
+ * gdf polls a run more often than this, which would take most of the simulation's time. Its short pauses are not polls.
+ */
 const POLL_MS = 5_000;
 
 /** Each running command has a terminal of its own. */

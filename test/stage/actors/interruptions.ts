@@ -4,7 +4,10 @@ import { type CallSite, isNamed } from '../../../sandbox/faults.ts';
 import type { Entry } from '../../../sandbox/history.ts';
 import type { Stage } from '../stage.ts';
 
-/** The function of a step of a restore dies. Then its retry works, or each retry dies too, or somebody stops the run. */
+/**
+ * The function for a restore step crashes. Then either its retry succeeds, every retry also crashes, or someone stops
+ * the run.
+ */
 export interface Interruption {
   readonly step: string;
   readonly moment: 'before its effect' | 'after its effect';
@@ -33,8 +36,8 @@ export const interruptions: readonly Interruption[] = steps.flatMap((step) =>
 export const wordsOf = ({ step, moment, sequel }: Interruption): string => `${step} dies ${moment}, and ${sequel}`;
 
 /**
- * Interrupts the next restore that reaches the step, but no dry run and no test. `onDeath` gets the ARN of the run when
- * the function first dies. The returned function ends all this.
+ * Interrupts the next restore that reaches the step, excluding dry runs and tests. `onDeath` receives the run's ARN
+ * when the function first crashes. The returned function disarms the interruption.
  */
 export const interruptRestore = (stage: Stage, how: Interruption, onDeath: (arn: string) => void): (() => void) => {
   const { step, moment, sequel } = how;
@@ -51,7 +54,7 @@ export const interruptRestore = (stage: Stage, how: Interruption, onDeath: (arn:
     if (!run || region !== run.region || !detail) return;
     if (kind === 'execution' && detail.execution === run.name && name !== 'RUNNING') {
       disarm();
-      // A run that holds has no effect after which it could die. The next one may have.
+      // A held run has no effect after which it could crash, but the next run may.
       run = undefined;
       if (hasDied) end();
     }
@@ -62,7 +65,7 @@ export const interruptRestore = (stage: Stage, how: Interruption, onDeath: (arn:
     const { arn } = run;
     onDeath(arn);
     if (sequel !== 'keeps dying') end();
-    // A Region that does not answer stops no run.
+    // A run cannot be stopped in a Region that is not responding.
     if (sequel === 'is stopped') stage.after(0, () => stage.people.stop(arn).catch(() => {}));
   });
   const end = (): void => {

@@ -11,7 +11,7 @@ import type { People } from '../stage.ts';
 import { subjectIn } from '../subject.ts';
 import { viewsOf } from '../views.ts';
 
-/** People who use the AWS console from outside every Region. A dark Region does not answer them either. */
+/** Operators who use the AWS console from outside every Region. They cannot reach a Region that is down either. */
 export const createPeople = (world: SimulatedWorld, datastore: string): People => {
   const { config, services, paths } = world;
   const { account } = config;
@@ -26,7 +26,7 @@ export const createPeople = (world: SimulatedWorld, datastore: string): People =
     return Object(await administratorCall(service, operation, { ...where, account }));
   };
 
-  /** The text of the newest page that asks for approval in a Region. */
+  /** The text of the latest page that requests approval in a Region. */
   const requestIn = (region: string): string => {
     const words = viewsOf(world, datastore)
       .pages(region)
@@ -121,7 +121,7 @@ const regionOf = (arn: string): string => arn.split(':')[3] ?? '';
 interface RecordChange {
   readonly datastore: string;
   readonly action: 'UPSERT' | 'DELETE';
-  /** Undefined means the host that the record names now. */
+  /** Undefined means the host that the DNS record currently points to. */
   readonly host: string | undefined;
   readonly ask: (service: Service, operation: string, where: { region: string; input: unknown }) => Promise<unknown>;
 }

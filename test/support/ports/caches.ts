@@ -18,7 +18,7 @@ export interface Reality {
   separation: 'works' | 'ignored';
   /** The Region whose cluster no longer belongs to the Global Datastore. */
   separated: string | undefined;
-  /** Stale answers: what the API of a Region says about the Global Datastore, in place of the truth. */
+  /** Stale responses: what a Region's API reports about the Global Datastore instead of the true state. */
   readonly views: Map<string, GroupView>;
   /** The last heartbeat that the secondary of this Region has applied. */
   heartbeat: { writtenAt: number; count: number };
@@ -53,7 +53,7 @@ export const topologyTwin = (hooks: Hooks, reality: Reality): Topology => {
   };
 };
 
-/** What a Region's API answers about a Global Datastore in which the Region has no member. */
+/** The response from a Region's API for a Global Datastore that has no member in that Region. */
 const notFound = { outcome: 'refused' as const, detail: 'GlobalReplicationGroupNotFoundFault: not found' };
 
 const groupSeenIn = (region: string, { views, primary, status, separated }: Reality): GroupView => {
