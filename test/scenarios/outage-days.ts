@@ -274,7 +274,7 @@ export const outageDays: readonly Scenario[] = [
       stage.caches.nemesis.failoverWithin(stage.caches.clusterIn(home));
     },
     ends: unmoved,
-    pages: ['restarted, or was replaced', 'It is unknown whether the caches kept every write'],
+    pages: ['restarted or was replaced', 'It is unknown whether the caches kept every write'],
   }),
   day(
     '-primary-node-replaced-after-the-call',
@@ -325,7 +325,7 @@ export const outageDays: readonly Scenario[] = [
     arrange: ({ withdraw }) =>
       withdraw({ region: away, function: 'OpenGameDay' }, (each) => /NudgeHere/.test(JSON.stringify(each))),
     ends: unmoved,
-    pages: [`could not confirm that ${home} runs the same version`],
+    pages: [`Could not confirm that ${home} runs the same version`],
   }),
   {
     name: 'outage-day-before-a-plain-one',

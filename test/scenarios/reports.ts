@@ -13,10 +13,10 @@ export const reportOfAnUnansweredRequest: Scenario = {
     await untilAsked(stage);
     await mustSay(stage, 'gdf failover sessions --region eu-central-1 --reason down', { status: 0, words: /primary/ });
     const report = (words: RegExp) => mustSay(stage, 'gdf report sessions --json', { status: 0, words });
-    await report(/went unanswered.*us-west-2 is waiting for approval/s);
+    await report(/went unanswered.*us-west-2 waits for approval/s);
     stage.network.heal(stage.primary);
     await stage.advance(4 * minute);
-    await report(/went unanswered.*now points to eu-central-1.*us-west-2 is waiting for approval/s);
+    await report(/went unanswered.*now points to eu-central-1.*us-west-2 waits for approval/s);
   },
   expect: { promotions: 1, primary: 'eu-central-1' },
 };

@@ -89,7 +89,7 @@ export const secondaries: readonly Scenario[] = [
       stage.caches.behaviour.minReplicasToWrite = 2;
       await stage.people.start(stage.preferred, { mode: 'dry-run' });
       await untilPaged(stage, 'StandbyDiffers: min-replicas-to-write is 2', minute);
-      await untilPaged(stage, 'The problem: after a failover, clients would be unable to write', 2 * hour);
+      await untilPaged(stage, 'Problem: after a failover, clients would be unable to write', 2 * hour);
       losePrimary(stage);
       await untilPaged(stage, 'ParameterName=min-replicas-to-write,ParameterValue=0', 15 * minute);
       stage.caches.behaviour.minReplicasToWrite = 0;

@@ -34,11 +34,11 @@ test('among several caches, only the one whose backup has mostly expired stands 
     await stage.advance(2 * minuteMs);
     const grouped = pageWith(stage, /^ALARM: 3 caches/);
     expect(grouped).toMatch(
-      /\ncatalog: the backup is \d+ min old, and would recover at most \d+ keys.*\nlegacy: [^,]*\n/,
+      /\ncatalog: the backup is \d+ min old, and would recover at most \d+ of \d+ keys.*\nlegacy: [^,]*\n/,
     );
     const { text } = await gdf('gdf restore --all --dry-run');
     expect(text).toMatch(
-      /\ncatalog:\n {2}Most keys in the backup have expired, so a restore recovers at most \d+ keys/,
+      /\ncatalog:\n {2}Most keys in the backup have expired, so a restore recovers at most \d+ of \d+ keys/,
     );
     expect(text).not.toMatch(/have a TTL|All later writes are missing/);
   }));
@@ -76,7 +76,7 @@ test('if the cluster is gone, the page and gdf suggest that it may have a new id
   told('spares', async (stage, gdf) => {
     await stage.people.deleteCluster(home);
     await stage.advance(12 * minuteMs);
-    const hint = /set backups\.catalog\.replicationGroups\.us-east-1 to the new id/;
+    const hint = /set backups\.catalog\.replicationGroups\.us-east-1 to the new ID/;
     expect(pageWith(stage, /^ALARM: catalog/)).toMatch(hint);
     expect(await gdf('gdf status')).toMatchObject(saying(1, hint));
   }));

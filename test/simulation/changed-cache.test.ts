@@ -32,7 +32,7 @@ test.each(['spares', 'sharded-spares', 'lone-node', 'serverless'] as const)(
       await changeAfterBackup(stage, gdf, [redis, valkey]);
       stage.caches.kill(home);
       await stage.advance(3 * minuteMs);
-      expect(await gdf('gdf restore catalog')).toMatchObject(saying(0, /upgraded from Redis OSS 7.*asks for Valkey 8/));
+      expect(await gdf('gdf restore catalog')).toMatchObject(saying(0, /upgraded from Redis OSS 7.*requests Valkey 8/));
       expect(restoredIn(stage, home)).toMatchObject({ engine: 'valkey', engineVersion: expect.stringMatching(/^8/) });
     }),
 );
@@ -58,7 +58,9 @@ test('an engine that the other Region does not support is paged within an hour, 
     expect(JSON.stringify(stage.see.pages())).toMatch(finding);
     await loseHome(stage);
     expect(await gdf('gdf restore catalog --dry-run')).toMatchObject(saying(0, finding));
-    expect(await gdf('gdf restore catalog')).toMatchObject(saying(0, /is created without the upgrade to Valkey 8.2/));
+    expect(await gdf('gdf restore catalog')).toMatchObject(
+      saying(0, /is being created without the upgrade to Valkey 8.2/),
+    );
     expect(restoredIn(stage, away)).toMatchObject({ engine: 'redis' });
   }));
 

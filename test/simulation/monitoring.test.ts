@@ -35,7 +35,7 @@ test('the functions publish the documented metrics, with the documented namespac
     await stage.advance(5 * minute);
     losePrimary(stage);
     await stage.advance(10 * minute);
-    const [, namespace] = /in the namespace `(\w+)`/.exec(page.text) ?? [];
+    const [, namespace] = /in the `(\w+)` namespace/.exec(page.text) ?? [];
     const listed = rowsUnder(page, 'Metrics').map((row) => [namespace, ...row.slice(0, 3)].join(' | '));
     expect(new Set(publishedIn(stage))).toEqual(new Set(listed));
   }));
@@ -59,7 +59,7 @@ test("a failover sends an event that matches the manual's pattern", () =>
 const optionsOf = (command = '') =>
   Object.fromEntries([...command.matchAll(/--([\w-]+) (\S+)/g)].map(([, name, value]) => [name, value]));
 const alarm = optionsOf(codeUnder(pageOf('docs/deploy.md'), 'Turn on automatic failover')[0]);
-const job = optionsOf(codeUnder(page, 'Your signal as a client alarm').at(-1));
+const job = optionsOf(codeUnder(page, 'Use your own metrics as a client alarm').at(-1));
 
 /** Makes the manual's alarm the client alarm. The witness fails, so no run promotes without that alarm. */
 const dependOnAlarm = async (stage: Stage, TreatMissingData = 'missing') => {

@@ -89,7 +89,7 @@ test.each([{}, { ecsServices: true } as const])(
       await expectTrueRows(stage, gdf);
       expect((await gdf('gdf status')).text).toContain(`restore --all --fresh --region ${home} --dry-run`);
       expect((await gdf('gdf ready')).text).toMatch(
-        /(.* --dry-run\n){5}When no restore .*:\n( {2}aws elasticache delete-.* --final-snapshot.*\n){5}/,
+        /(.* --dry-run\n){5}If no restore .*:\n( {2}aws elasticache delete-.* --final-snapshot.*\n){5}/,
       );
     }),
   5 * minuteMs,

@@ -44,7 +44,7 @@ test('a game day starts only if the services would pick up the endpoint, waits f
     ecs.change(ecs.web(home), { controller: 'ECS' });
     await advance(2 * minuteMs);
     const passed =
-      /AwaitServices +the ECS services have the new endpoint.*WatchSoak.*MoveHome.*AwaitServices +the ECS services have the new endpoint/s;
+      /AwaitServices +the ECS services picked up the new endpoint.*WatchSoak.*MoveHome.*AwaitServices +the ECS services picked up the new endpoint/s;
     expect(await gdf('gdf game-day --soak 0')).toMatchObject(saying(0, passed));
 
     await advance(5 * minuteMs);

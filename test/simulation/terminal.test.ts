@@ -54,7 +54,7 @@ test('when everything is healthy, each command fits 80 columns and ends with its
       'gdf ready sessions',
       /^Ready for a failover, as of \d.* UTC\. None of the findings above would block it\.$/,
     );
-    await type('gdf plan', /^Dry run: a real run would be blocked \(DataStillArriving, .*\)\. Nothing changed\.$/);
+    await type('gdf plan', /^Dry run: a real run would stop \(DataStillArriving, .*\)\. Nothing changed\.$/);
     await type('gdf plan --switchover', /^Dry run: a real run would make us-west-2 the primary\./);
     await type('gdf restore --dry-run', /^Dry run: a real run would be blocked or fail\./);
     await type('gdf evacuate us-east-1 --dry-run', /^Dry run: gdf would move 1 datastore out of us-east-1\./);
@@ -71,7 +71,7 @@ test('in an outage, each command fits 80 columns and ends with its verdict', () 
     await stage.advance(60_000);
     await type('gdf status', /^sessions Clients cannot write/);
     await type('gdf ready', /^Not ready: sessions may be in an outage\./);
-    await type('gdf plan', /^Dry run: a real run would be blocked \(TooFewConfirmations\)\./);
+    await type('gdf plan', /^Dry run: a real run would stop \(TooFewConfirmations\)\./);
     await type('gdf approve --all --dry-run', /^Dry run: you would approve 1 of 1 request\./);
     await type('gdf approve', /^Approved\./);
     await stage.advance(60_000);
@@ -86,7 +86,7 @@ test('gdf trial --yes approves although its first read of the request fails, and
     const file = join(tmpdir(), `trial-${process.pid}.json`);
     const text = await type(`gdf trial sessions --to ${file}`, /^The trial passed\.$/);
     rmSync(file);
-    expect(text).toMatch(/could not be read.*Approved as ada/s);
+    expect(text).toMatch(/Could not read the approval request.*Approved as ada/s);
     const [, givesUpAt] = /will\s+time\s+out\s+at\s+(\S+)/.exec(text) ?? [];
     expect(text).toContain(`decline the failover to us-west-2 by ${givesUpAt}`);
     const history = await type('gdf history', /^Latest: /);
