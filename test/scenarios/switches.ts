@@ -84,7 +84,7 @@ export const switches: readonly Scenario[] = [
       'The automation switch has an invalid value when the primary Region goes down: it counts as off, and nothing is promoted. After the outage, the switch is paged separately.',
     play: async (stage) => {
       await whileSwitch(stage, '{"automation":');
-      await untilPaged(stage, 'AutomationOff: the automation switch cannot be read', minute);
+      await untilPaged(stage, 'AutomationOff: the switch cannot be read', minute);
       stage.network.heal(stage.primary);
       await untilPaged(stage, 'SwitchUnreadable', 5 * minute);
     },

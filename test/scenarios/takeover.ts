@@ -85,9 +85,9 @@ const rows: readonly Scenario[] = [
     expect: {
       promotions: 1,
       primary: refuge,
-      pages: [
-        `Clients that use ${name} and ${record} will pick up the new endpoint in about a minute plus the DNS TTL.`,
-      ],
+      pages: [name, record].map(
+        (each) => `Clients that use ${each} will pick up the new endpoint in about a minute plus the DNS TTL.`,
+      ),
     },
   },
   {
@@ -270,7 +270,7 @@ const rows: readonly Scenario[] = [
       // The hourly check may have passed just before.
       await untilPaged(stage, 'FlagUnseen', 80 * minute);
       losePrimary(stage);
-      await untilPaged(stage, 'the takeover flag is raised, but Route 53 is not acting on it', 8 * minute);
+      await untilPaged(stage, 'the flag is raised, but Route 53 is not acting on it', 8 * minute);
       show();
       await untilNameLeadsTo(stage, refuge, followsWithin);
     },

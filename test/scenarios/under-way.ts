@@ -50,7 +50,7 @@ export const underWay: readonly Scenario[] = [
           status: 1,
           words: /game day is running.*stop-execution/s,
         });
-      await mustSay(stage, `gdf evacuate ${away}`, { status: 0, words: /the game day will end without passing/ });
+      await mustSay(stage, `gdf evacuate ${away}`, { status: 0, words: /the game day will not pass/ });
       await untilPaged(stage, 'Run the game day again', 3 * minute);
     },
     expect: { promotions: 2, primary: home },

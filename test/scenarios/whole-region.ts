@@ -76,7 +76,7 @@ export const wholeRegion: readonly Scenario[] = [
         whileAsked: () => stage.until('both are promoted', () => promotionsOf(stage) === 2, { within: 5 * minute }),
         // The control plane of Route 53 is lost with us-east-1.
         status: 1,
-        says: [/2 of 2 datastores left us-east-1/, /carts +us-west-2 +parameter: can write; DNS: not known +skipped/],
+        says: [/2 of 2 datastores left us-east-1/, /carts +us-west-2 +parameter: can write; DNS: unknown +skipped/],
       });
     },
     expect: { promotions: 2, primary: west },
