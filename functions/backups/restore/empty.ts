@@ -40,7 +40,7 @@ export const askedFor = (cluster: Pick<ClusterView, 'backup'> | undefined): Pick
 
 /** Describes a cluster's origin, for use after "restored" or "created". */
 export const fromText = (origin: string | undefined): string =>
-  origin === emptyOrigin ? 'without data' : `from ${origin ?? 'no backup'}`;
+  origin === emptyOrigin ? 'without data' : origin === undefined ? 'without a backup' : `from ${origin}`;
 
 /** Returns the notes to read before clients are moved to an empty cluster. */
 export const notesOnEmpty = (settingsFrom: string, since: string | undefined): readonly string[] => [

@@ -24,7 +24,9 @@ export const moveNotes = (
 ): readonly Advice[] => {
   const list = cache && hasServices(cache) ? listOf(cache) : undefined;
   if (move.stage === 'offered')
-    return list ? [`These ECS services need a restart to pick up the new endpoint, which takes minutes: ${list}.`] : [];
+    return list
+      ? [`These ECS services need a restart to pick up the new endpoint, which takes several minutes: ${list}.`]
+      : [];
   if (move.stage === 'past') return [];
   return [
     ...(list ? [advice`Listed ECS services: ${list}. To check their status: ${gdfCommand('status', name)}`] : []),

@@ -182,7 +182,7 @@ const secondPerson = ({ run, request }: QuestionPageInput): Advice[] =>
   needsSecondPerson(run, request.asked.action)
     ? [
         quoted(
-          `${run.requestedBy ?? 'Someone'} started this run, so a different person must approve it.${reasonOf(run)}`,
+          `${run.requestedBy ?? 'An operator'} started this run, so a different person must approve it.${reasonOf(run)}`,
         ),
       ]
     : [];

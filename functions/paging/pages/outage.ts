@@ -163,7 +163,7 @@ export const emptiedPage = (
     shards.length < of
       ? [`${shards.length} of ${of} shards`, `shard ${shards.join(', ')}`]
       : ['the cache', 'the cache'];
-  const gone = `The check at ${timeOf(at)} found that ${where} had lost all its keys.`;
+  const gone = `The check at ${timeOf(at)} found that all keys were gone from ${where}.`;
   const how = isCauseOpen ? 'lost keys' : isFlush ? 'lost keys without a restart' : 'came back empty';
   const wayBack = backups && wayBackTo(backups, facts);
   return {

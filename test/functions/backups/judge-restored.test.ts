@@ -35,7 +35,7 @@ test.each<[string, Restoration, ClusterView | undefined, ClusterView?]>([
     { ...made, testedBy: 'one', status: 'create-failed' },
   ],
   ['^failed: .* from another, not from', real, { ...made, backup: 'another' }],
-  ['^failed: .* from no backup', real, { status: 'available' }],
+  ['^failed: .* without a backup', real, { status: 'available' }],
 ])('a cluster is evaluated: %s', (words, run, found, ...[other]) => {
   expect(verdictOf(() => judgeCluster(run, { found, real: other }))).toMatch(new RegExp(words));
 });

@@ -119,11 +119,15 @@ test.each<Row>([
     { todo: 'The cache came back empty', has: forDns },
   ],
   ['a separation', over({ remaining: ['Separated'] }), { todo: 'Keep clients off', has: '2. Create a new Global' }],
-  ['emptied shards', emptiedPage(emptied), { subject: /^DATA LOST: .* 2 of 3 shards/, has: 'shard 0, 2 had lost all' }],
+  [
+    'emptied shards',
+    emptiedPage(emptied),
+    { subject: /^DATA LOST: .* 2 of 3 shards/, has: 'all keys were gone from shard 0, 2' },
+  ],
   [
     'a loss that may be a flush or a restart',
     emptiedPage({ ...emptied, isCauseOpen: true }),
-    { subject: /lost keys$/, has: 'The cause is unknown', lacks: 'had lost all' },
+    { subject: /lost keys$/, has: 'The cause is unknown', lacks: 'all keys were gone' },
   ],
   [
     'emptied shards with backups',
@@ -288,7 +292,7 @@ test.each<Row>([
   [
     'an approval request from an anonymous requester',
     questionPage({ ...here, run: aRun({ ...byHand, requestedBy: undefined }), assessment, request, token: 't' }),
-    { has: 'Someone started this run' },
+    { has: 'An operator started this run' },
   ],
   [
     'an approval request about a large loss, with another standby',
